@@ -14,7 +14,11 @@
   <description>Starts other programs and JVMs, and leaves none behind</description>
 
   <dependencies>
-    <!-- For the JSON that people edit. -->
+    <!-- Only here, and both. Otherwise Maven may mix one of ours with the other of Vert.x, in an application's build. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -24,9 +24,5 @@
       <artifactId>understudy-http</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
   </dependencies>
 </project>

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The continuous build runs this on Vert.x 5.0 too, the oldest that the library does not refuse. */
 @Timeout(120)
 class FirstStartRealTimeTest {
   @Test

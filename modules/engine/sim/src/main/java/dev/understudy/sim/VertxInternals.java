@@ -333,7 +333,7 @@ final class VertxInternals {
     }
   }
 
-  /** Loaded only by a world: Vert.x 5.0 lacks these, and real members ask {@link #isSimulated}. */
+  /** Loaded only by a world: real members just ask {@link #isSimulated}. */
   private static final class Interceptors {
     static final VarHandle OUTBOUND =
         of(EventBusImpl.class, "outboundInterceptors", Handler[].class);

@@ -48,7 +48,13 @@ class LessonReadmesRealTimeTest {
 
   /** What the artifacts of others depend on, which our POMs do not say. Each is a pattern. */
   private static final Map<String, List<String>> BRINGS = Map.of(
-      "vertx-core", List.of("vertx-core-logging", NETTY, "jackson-core"),
+      "vertx-core",
+          List.of(
+              "vertx-core-logging",
+              NETTY,
+              "jackson-databind",
+              "jackson-core",
+              "jackson-annotations"),
       "jackson-databind", List.of("jackson-core", "jackson-annotations"));
 
   @TempDir

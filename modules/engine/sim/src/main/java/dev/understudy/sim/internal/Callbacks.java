@@ -99,7 +99,7 @@ public final class Callbacks {
 
   /**
    * Covers the futures without a context that complete on this thread, but only those with a single
-   * callback: Vert.x tells nobody of the others. Vert.x 5.0 tells of none.
+   * callback: Vert.x tells nobody of the others.
    *
    * @param otherwise gets the exceptions that no {@link #claim} takes
    * @return ends it; any thread may call that
