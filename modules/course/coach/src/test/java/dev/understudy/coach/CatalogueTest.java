@@ -87,7 +87,7 @@ class CatalogueTest {
         "\"points\": 1 | \"points\": 0 | needs for each group a name, a title and points",
         "\"points\": 1 | \"weight\": 1 | line 2: /groups/0/weight is not a field here",
         "\"points\": 2 | \"points\": 7.5 | line 3: /groups/1/points must be a whole number",
-        "\"points\": 2 | \"points\": 2, \"points\": 3 | line 3: not JSON: Duplicate field",
+        "\"points\": 2 | \"points\": 2, \"points\": 3 | line 3: not JSON: Duplicate Object property",
         "\"points\": 1}, | \"points\": 1}]} | line 3: not JSON: more follows",
         "\"points\": 1}, | \"points\": 1}, null, | line 2: /groups/1 must be an object",
         "\"large\" | \"small\" | line 3: it needs another name for each group",

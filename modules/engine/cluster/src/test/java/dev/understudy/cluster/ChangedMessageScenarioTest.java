@@ -3,6 +3,7 @@ package dev.understudy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.internal.codec.RecordWalk;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.MemoryJournal;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -36,7 +37,10 @@ import org.junit.jupiter.api.Test;
 class ChangedMessageScenarioTest {
   private static final Duration WHILE = Duration.ofMillis(20);
 
-  record Parcel(Object content) {}
+  record Parcel(List<String> content) {}
+
+  /** Only a disk takes it. It is copied like a message. */
+  record Anything(Object content) {}
 
   record Page(int number, List<String> lines) {}
 
@@ -78,7 +82,7 @@ class ChangedMessageScenarioTest {
 
   private final List<String> lines = new ArrayList<>(List.of("one"));
 
-  private static Cluster after(Object content) {
+  private static Cluster after(List<String> content) {
     Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima");
     cluster.keep(Keep.NOTHING);
     in(cluster, "oslo", node -> node.send("lima", new Parcel(content)));
@@ -92,20 +96,14 @@ class ChangedMessageScenarioTest {
   }
 
   private static Object arrived(Object content) {
-    try (Cluster cluster = after(content)) {
-      return cluster.read("lima", Keeper.class, node -> node.kept);
-    }
+    return ((Anything) RecordWalk.copyOf(new Anything(content))).content();
   }
 
   private static void assertUnchanged(Object content, Runnable change) {
     String sent = text(content);
-    try (Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima")) {
-      in(cluster, "oslo", node -> {
-        node.send("lima", new Parcel(content));
-        change.run();
-      });
-      assertThat(text(cluster.read("lima", Keeper.class, node -> node.kept))).isEqualTo(sent);
-    }
+    Object copy = arrived(content);
+    change.run();
+    assertThat(text(copy)).isEqualTo(sent);
   }
 
   private static String text(Object content) {
@@ -113,7 +111,20 @@ class ChangedMessageScenarioTest {
   }
 
   @Test
-  @DisplayName("A list arrives as it was when it was sent, also behind a view or inside others")
+  @DisplayName("A list arrives as it was when it was sent")
+  void sent() {
+    try (Cluster cluster = Cluster.simulated(1).start(Keeper::new, "oslo", "lima")) {
+      in(cluster, "oslo", node -> {
+        node.send("lima", new Parcel(lines));
+        lines.add("two");
+      });
+      Object kept = cluster.read("lima", Keeper.class, node -> node.kept);
+      assertThat(kept).isEqualTo(List.of("one"));
+    }
+  }
+
+  @Test
+  @DisplayName("So does one behind a view, or inside others")
   void lists() {
     assertUnchanged(lines, () -> lines.add("two"));
     assertUnchanged(List.of(new Page(1, lines)), () -> lines.set(0, "1"));
@@ -208,7 +219,8 @@ class ChangedMessageScenarioTest {
   @Test
   @DisplayName("A view shows an object without a text of its own by its class, also inside a map")
   void view() {
-    try (Cluster cluster = after(Map.of("mail@abcdef", List.of(new Box())))) {
+    try (Cluster cluster = after(lines)) {
+      in(cluster, "lima", node -> node.kept = Map.of("mail@abcdef", List.of(new Box())));
       assertThat(cluster.toString()).contains("{mail@abcdef=[(Box)]}");
     }
   }
@@ -234,13 +246,14 @@ class ChangedMessageScenarioTest {
     assertThatThrownBy(() -> arrived(new Signed(lines, 0)))
         .hasStackTraceContaining("Signed cannot be copied: Signed.signatures would become another");
     assertThatThrownBy(() -> arrived(new Counter()))
-        .hasStackTraceContaining("the Counter in Parcel.content can change, and cannot be copied");
+        .hasStackTraceContaining(
+            "the Counter in Anything.content can change, and cannot be copied");
   }
 
   @Test
   @DisplayName("A snapshot that is written in the background holds what it held at the call")
   void snapshot() {
-    try (Cluster cluster = after("")) {
+    try (Cluster cluster = after(List.of())) {
       in(cluster, "oslo", node -> {
         node.append(new Page(1, List.of()));
         node.compactLog(1, List.of(new Page(1, lines)));

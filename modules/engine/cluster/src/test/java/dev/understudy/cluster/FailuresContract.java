@@ -38,7 +38,9 @@ abstract class FailuresContract {
 
   record Pong() {}
 
-  record Receipt(Object item) {}
+  record Receipt(String item) {}
+
+  record Anything(Object item) {}
 
   /** Runs a script in the handler of {@link Go}. */
   static final class Till extends Node {
@@ -217,7 +219,7 @@ abstract class FailuresContract {
   void unsendable() {
     go(node -> {
       node.save(new Pong());
-      node.send("bank", new Receipt(new Object()));
+      node.send("bank", new Anything(new Object()));
     });
     assertThatThrownBy(() -> cluster.runFor(LONG)).hasMessageContaining("cannot hash");
     assertThat(cluster.isRunning("till")).isFalse();

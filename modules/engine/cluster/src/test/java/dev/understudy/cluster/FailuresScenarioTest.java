@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.fault.Fault;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -20,9 +19,9 @@ class FailuresScenarioTest extends FailuresContract {
   void snapshot() {
     go(node -> {
       node.append(new Pong());
-      node.compactLog(1, List.of(new Receipt(Optional.empty())));
+      node.compactLog(1, List.of(new Anything(new Object())));
     });
-    assertThatThrownBy(() -> cluster.runFor(LONG)).hasMessageContaining("Optional");
+    assertThatThrownBy(() -> cluster.runFor(LONG)).hasMessageContaining("cannot write Anything");
   }
 
   @Test

@@ -62,6 +62,6 @@ class QuizTest {
     Files.writeString(file, "{\"1\": {\"right\": 1},\n\"1\": {\"right\": 2}}");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Quiz.check(file, 1, 2))
-        .withMessageContaining("01.json, line 2: not JSON: Duplicate field '1'");
+        .withMessageContaining("01.json, line 2: not JSON: Duplicate Object property");
   }
 }

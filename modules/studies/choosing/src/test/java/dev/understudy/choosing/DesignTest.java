@@ -45,7 +45,7 @@ class DesignTest {
           "restored": "2026-06-23" -> "restored": "June" | line 16: 'restored' has to be a day such as "2026-03-31", or "never"
           "backups": [ -> "backups": 3, "x": [ | line 16: the design has no field 'x'
           [{ "every" -> { "every"        | line 16: this is no JSON
-          "gigabytes" -> "name"          | line 11: this is no JSON: Duplicate field 'name'
+          "gigabytes" -> "name"          | line 11: this is no JSON: Duplicate Object property
           """)
   void complains(String change, String complaint) {
     assertThatThrownBy(() -> Changed.design(Example.PAYMENTS, change.replace("~~", "")))

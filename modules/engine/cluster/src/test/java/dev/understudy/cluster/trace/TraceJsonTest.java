@@ -96,7 +96,7 @@ class TraceJsonTest {
         "{\"event\":  | line 2: not JSON",
         "[1] | line 2: expected a JSON object",
         "{}{} | line 2: not JSON: more follows",
-        "{\"event\":1,\"event\":2} | line 2: not JSON: Duplicate field 'event'",
+        "{\"event\":1,\"event\":2} | line 2: not JSON: Duplicate Object property",
         "{\"event\":\"Noted\",\"remrak\":1} | line 2: 'remrak' is not a field here",
         "{} | line 2 is the \"event\" '', not one of ClientCalled, ",
         "{\"event\":\"Noted\",\"atNanos\":1.5} | line 2 has no \"atNanos\" of type long",

@@ -120,7 +120,7 @@ final class ValueComparison {
     } else if (value instanceof Optional<?> optional && copy instanceof Optional<?> other) {
       return compare(optional.orElse(null), other.orElse(null), in);
     } else if (value instanceof JsonObject || value instanceof JsonArray) {
-      return compare(ValueJson.treeOf(value), ValueJson.treeOf(copy), in);
+      return compare(JsonValues.treeOf(value), JsonValues.treeOf(copy), in);
     }
     return Objects.deepEquals(value, copy) || isSameNumber(value, copy) ? null : at(in);
   }

@@ -64,7 +64,7 @@ final class ValueDigest {
     } else if (value instanceof Optional<?> optional) {
       hash = of(optional.orElse(null));
     } else if (value instanceof JsonObject || value instanceof JsonArray) {
-      hash = of(ValueJson.treeOf(value));
+      hash = of(JsonValues.treeOf(value));
     } else if (value instanceof Double || value instanceof Float) {
       hash = Double.doubleToLongBits(((Number) value).doubleValue());
     } else {

@@ -30,7 +30,7 @@ class EditedJsonTest {
       {|'legs': 4294967300}               ; 2: /legs must be a whole number
       {|'legs': 1e999999999}              ; 2: /legs must be a whole number
       {|'legs': 1e99999999999}            ; 2: not JSON
-      {'legs': 4,|'legs': 2|}             ; 2: not JSON: Duplicate field 'legs'
+      {'legs': 4,|'legs': 2|}             ; 2: not JSON: Duplicate Object property "legs"
       {'legs': 4}||{}                     ; 3: not JSON: more follows
       {'legs': 4}|, 'names': []}          ; 2: not JSON
       {'names': ['a',|null|]}             ; 2: /names/1 must be a text in quotes

@@ -140,7 +140,7 @@ class EditingTraceTest {
   @Test
   void aRepeatedKeyIsRefused() {
     assertThatThrownBy(() -> read("{\"txns\": [], \"endContent\": \"a\",\n\"endContent\": \"\"}"))
-        .hasMessageStartingWith("line 2: Duplicate field");
+        .hasMessageStartingWith("line 2: Duplicate Object property");
   }
 
   @ParameterizedTest

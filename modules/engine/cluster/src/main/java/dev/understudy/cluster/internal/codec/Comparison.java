@@ -2,7 +2,6 @@ package dev.understudy.cluster.internal.codec;
 
 import dev.understudy.cluster.internal.codec.Shape.Slot;
 import dev.understudy.forms.internal.NotStored;
-import dev.understudy.forms.internal.VertxJson;
 import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayDeque;

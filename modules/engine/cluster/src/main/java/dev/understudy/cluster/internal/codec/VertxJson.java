@@ -1,4 +1,4 @@
-package dev.understudy.forms.internal;
+package dev.understudy.cluster.internal.codec;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -14,15 +14,13 @@ import tools.jackson.databind.ValueSerializer;
  * Writes a JsonObject as {@code {"map":{...}}} and a JsonArray as {@code {"list":[...]}}, which Jackson
  * reads through their getters. Inside, everything is as Vert.x would write it.
  */
-public final class VertxJson extends ValueSerializer<Object> {
-  public VertxJson() {}
-
-  public static boolean isOne(Object value) {
+final class VertxJson extends ValueSerializer<Object> {
+  static boolean isOne(Object value) {
     return value instanceof JsonObject || value instanceof JsonArray;
   }
 
   /** The same JSON in new maps and lists. As in Vert.x, a time, an enum and bytes are texts. */
-  public static Object plain(Object value) {
+  static Object plain(Object value) {
     if (value instanceof JsonObject object) {
       Map<String, Object> fields = new LinkedHashMap<>();
       object.forEach(field -> fields.put(field.getKey(), plain(field.getValue())));
