@@ -42,13 +42,14 @@ record ClassArchive(Project project) implements Callable<Integer> {
     Path folder = project.privateFolder();
     ClusterFile.local("raft", Duration.ofSeconds(1), List.of("a"), 0).write(folder.resolve("data"));
     lab(folder, "node a --for 1s --data data --http-port 0").output(TIMEOUT);
-    dump(folder, ".jsa.server"); // without the compiler, it takes less of a member's memory
+    // Without the compiler, it takes less of a member's memory.
+    dump(folder, ".jsa.server", "-XX:+UseCompactObjectHeaders");
 
     Files.writeString(folder.resolve("cell.ipynb"), NOTEBOOK);
     lab(folder, "sim async-failover").output(TIMEOUT);
     gradeStub(folder);
     lab(folder, "notebooks --run cell.ipynb").output(TIMEOUT);
-    dump(folder, ".jsa");
+    dump(folder, ".jsa", "-XX:-UseCompactObjectHeaders");
     return Exit.HOLDS;
   }
 
@@ -68,12 +69,14 @@ record ClassArchive(Project project) implements Callable<Integer> {
     }
   }
 
-  /** Archives the classes that have been loaded so far. */
-  private static void dump(Path folder, String suffix) throws IOException, InterruptedException {
+  /** Archives the classes that have been loaded so far, for the JVMs with such object headers. */
+  private static void dump(Path folder, String suffix, String headers)
+      throws IOException, InterruptedException {
     Path part = TemporaryFiles.nextTo(folder.resolve("archive"));
     Files.write(folder.resolve("classes"), loadedClasses(folder));
     Program.server(
             Lab.class,
+            headers,
             "-Xshare:dump",
             "-XX:SharedClassListFile=classes",
             "-XX:SharedArchiveFile=" + part)

@@ -40,11 +40,18 @@ public final class ArchiveForChildren implements LauncherSessionListener {
     member.addAll(List.of("--members", "a=127.0.0.1:" + Ports.choose(0)));
     java(folder, member); // if it loses its port, the list is only shorter
     Path archive = folder.resolve("classes.jsa");
-    String target = "-XX:SharedArchiveFile=" + archive;
-    java(folder, List.of("-Xshare:dump", "-XX:SharedClassListFile=list", target, "-cp", jars));
-    Files.copy(archive, folder.resolve("classes.jsa.server"));
+    dump(folder, jars, archive.toString(), "-XX:-UseCompactObjectHeaders");
+    dump(folder, jars, archive + ".server", "-XX:+UseCompactObjectHeaders");
     System.setProperty(CLASS_PATH, all);
     System.setProperty(ARCHIVE, archive.toString());
+  }
+
+  private static void dump(Path folder, String jars, String archive, String headers)
+      throws IOException, InterruptedException {
+    String target = "-XX:SharedArchiveFile=" + archive;
+    java(
+        folder,
+        List.of("-Xshare:dump", "-XX:SharedClassListFile=list", headers, target, "-cp", jars));
   }
 
   private static String classPath(boolean ofJars) {
