@@ -46,14 +46,14 @@ public class BullyElection extends Node {
   }
 
   /** A lower node holds an election. */
-  private void onElection(String lower, Election message) {
+  private void onElection(Election message) {
     observe(message.term());
     // The lower node must not win, so this one sees to it that there is a winner. No question
     // may prolong an election that is running.
   }
 
   /** A higher node is alive. */
-  private void onAnswer(String higher, Answer message) {
+  private void onAnswer() {
     if (coordinator.isEmpty()) {
       // This node must not win now. Nor may it wait indefinitely: the higher one may fail too.
     }
@@ -88,8 +88,8 @@ public class BullyElection extends Node {
 
   private void onMessage(String sender, TermMessage message) {
     switch (message) {
-      case Election election -> onElection(sender, election);
-      case Answer answer -> onAnswer(sender, answer);
+      case Election election -> onElection(election);
+      case Answer _ -> onAnswer();
       case Coordinator news -> onCoordinator(sender, news);
     }
   }

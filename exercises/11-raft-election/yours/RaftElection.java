@@ -63,7 +63,7 @@ public class RaftElection extends Node {
 
   private void onMessage(String sender, RaftMessage message) {
     switch (message) {
-      case PreVote request -> onPreVote(sender, request);
+      case PreVote request -> onPreVote(request);
       case PreVoteReply reply -> onPreVoteReply(sender, reply);
       case RequestVote request -> onRequestVote(sender, request);
       case RequestVoteReply reply -> onRequestVoteReply(sender, reply);
@@ -107,7 +107,7 @@ public class RaftElection extends Node {
   }
 
   /** A node without a leader asks whether it would be elected, before it begins a new term. */
-  private void onPreVote(String candidate, PreVote request) {
+  private void onPreVote(PreVote request) {
     // A node that could not win, or would depose a working leader, must be told so. Being
     // asked commits you to nothing.
   }

@@ -49,15 +49,15 @@ public final class VersionVectors {
 
     @Override
     protected Handlers handlers() {
-      return Handlers.of().on(ActiveActiveMessage.class, this::onMessage);
+      return Handlers.of().on(ActiveActiveMessage.class, (_, message) -> onMessage(message));
     }
 
-    private void onMessage(String sender, ActiveActiveMessage message) {
+    private void onMessage(ActiveActiveMessage message) {
       switch (message) {
         case Read(String key) -> reply(values(key));
-        case Write write -> onWrite(sender, write);
-        case Sync sync -> onSync(sender, sync);
-        case Update update -> onUpdate(sender, update);
+        case Write write -> onWrite(write);
+        case Sync sync -> onSync(sync);
+        case Update update -> onUpdate(update);
         case Values _, Refused _ -> {} // answers, which only clients get
       }
     }
@@ -69,7 +69,7 @@ public final class VersionVectors {
     }
 
     /** Replaces what the client had seen of this key, and nothing else. */
-    private void onWrite(String client, Write write) {
+    private void onWrite(Write write) {
       // Which writes had the client seen?
       // And what if this node has lost its disk? Then it counts from 1 again. See disk().
       VersionVector seen = VersionVector.EMPTY;
@@ -106,7 +106,7 @@ public final class VersionVectors {
     }
 
     /** Another node sends the writes that it knows, and asks for the others. */
-    private void onSync(String peer, Sync sync) {
+    private void onSync(Sync sync) {
       List<Version> all = versions.values().stream().flatMap(List::stream).toList();
       // This sends all versions each time. Which of them does the other node lack?
       List<Version> missing = all;
@@ -117,7 +117,7 @@ public final class VersionVectors {
      * Handles the answer to a sync: a node that knows {@code since} and gets these versions knows
      * {@code known}.
      */
-    private void onUpdate(String peer, Update update) {
+    private void onUpdate(Update update) {
       if (known.contains(update.known())) {
         return; // nothing new
       }
