@@ -110,8 +110,8 @@ public class LoadBalancer extends Node {
   }
 
   private void onWorked(String node, Worked worked) {
-    if (end(node, worked.client(), worked.sequence())) {
-      send(worked.client(), (Record) worked.answer()); // as all messages are
+    if (end(node, worked.client(), worked.sequence()) && worked.answer() instanceof Record answer) {
+      send(worked.client(), answer);
     }
   }
 

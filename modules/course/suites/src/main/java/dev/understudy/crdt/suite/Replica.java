@@ -3,6 +3,7 @@ package dev.understudy.crdt.suite;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
+import dev.understudy.forms.internal.NotStored;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,8 +21,11 @@ final class Replica<S, E> extends Node {
     void judge(String replica, S value, Known<E> known);
   }
 
-  /** A value, the changes that it must include, and the hash that it had at first. */
-  record Copy<S, E>(S value, Known<E> known, int hash) {
+  /**
+   * A value, the changes that it must include, and the hash that it had at first. The learner chooses
+   * the value's type, so it is never encoded, and reaches only the nodes of this JVM.
+   */
+  record Copy<S, E>(@NotStored S value, @NotStored Known<E> known, int hash) {
     Copy(S value, Known<E> known) {
       this(value, known, Objects.hashCode(value));
     }

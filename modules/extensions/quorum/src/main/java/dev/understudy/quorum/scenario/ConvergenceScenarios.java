@@ -119,15 +119,15 @@ final class ConvergenceScenarios {
    */
   private record Cost(long messages, long copies) {
     static Cost of(List<TraceEvent> events) {
-      List<Record> sent = events.stream()
+      List<Object> sent = events.stream()
           .filter(event -> event instanceof TraceEvent.Sent)
-          .map(event -> (Record) ((TraceEvent.Sent) event).message())
+          .map(event -> ((TraceEvent.Sent) event).message())
           .filter(message -> message instanceof QuorumMessage)
           .toList();
       return new Cost(sent.size(), sent.stream().mapToLong(Cost::copiesIn).sum());
     }
 
-    private static long copiesIn(Record message) {
+    private static long copiesIn(Object message) {
       if (message instanceof Leaves leaves) {
         return leaves.copies().size();
       }
