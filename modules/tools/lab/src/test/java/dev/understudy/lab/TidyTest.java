@@ -315,7 +315,11 @@ class TidyTest {
       "JsonCreator",
       "Nested",
       "JsonIgnore",
+      "JsonDeserialize",
       "JsonInclude",
+      "JsonNaming",
+      "JsonSerialize",
+      "Multi", // Multi-Release, in a manifest
       "JsonProperty",
       "Vertx",
       "Future",
