@@ -1,7 +1,7 @@
 import dev.understudy.embedded.*;
 import io.vertx.core.*;
 import io.vertx.core.http.*;
-import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
 import java.util.*;
 
 /** PUT /beta turns that flag on, and DELETE off. A GET is a stream of server-sent events. */
@@ -25,7 +25,7 @@ public class LiveFlags extends VerticleBase {
   }
 
   private void publish(Set<String> enabled) {
-    event = "data: " + Json.encode(enabled) + "\n\n";
+    event = "data: " + new JsonArray(List.copyOf(enabled)).encode() + "\n\n";
     List.copyOf(browsers).forEach(this::send);
   }
 

@@ -92,6 +92,15 @@ class HandlersTest {
   }
 
   @Test
+  @DisplayName("A type that no message has as its class is refused")
+  void open() {
+    for (Class<?> type : List.of(Runnable.class, Record.class, Object.class)) {
+      assertThatThrownBy(() -> Handlers.of().on(type, (_, _) -> {}))
+          .hasMessageContainingAll(type.getSimpleName(), "a sealed interface of records");
+    }
+  }
+
+  @Test
   @DisplayName("Nested interfaces count, and a record of two of them is no clash")
   void nested() {
     assertThat(receivers(Handlers.of().on(Toy.class, as("toy"))))

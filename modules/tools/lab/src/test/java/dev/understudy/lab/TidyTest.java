@@ -319,6 +319,7 @@ class TidyTest {
       "JsonInclude",
       "JsonNaming",
       "JsonSerialize",
+      "JsonTypeInfo",
       "Multi", // Multi-Release, in a manifest
       "JsonProperty",
       "Vertx",

@@ -18,8 +18,8 @@ public final class Advice {
   static String unlisted(String place, Class<?> type) {
     return place + " is " + type.getName()
         + ", which cannot be stored and read back: use a record, a sealed interface of records, an"
-        + " enum, a string, a number, UUID, Currency, a type of java.time, JsonObject, or a list, set,"
-        + " map or array of these" + OR_CODEC;
+        + " enum, a string, a boolean, a number such as long or BigDecimal, UUID, Currency, a type of"
+        + " java.time, JsonObject, or an Optional, list, set, map or array of these" + OR_CODEC;
   }
 
   /** A refusal for a node, which has no rules. */

@@ -1,6 +1,7 @@
 package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.Handlers;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,11 @@ public final class HandlerTable {
   /** A sealed interface stands for each of its records, so a subclass can still replace one. */
   public <M> void add(Class<M> type, BiConsumer<String, ? super M> handler) {
     for (Class<?> one : recordsOf(type)) {
-      if (byType.put(one, (from, message) -> handler.accept(from, type.cast(message))) != null) {
+      if (one == Object.class || Modifier.isAbstract(one.getModifiers())) {
+        throw new IllegalArgumentException("no message would reach a handler for "
+            + one.getSimpleName() + ": name a record, or a sealed interface of records");
+      } else if (byType.put(one, (from, message) -> handler.accept(from, type.cast(message)))
+          != null) {
         throw new IllegalArgumentException("two handlers for " + one.getSimpleName()
             + ": use replace(...) to change the first one");
       }
