@@ -72,9 +72,14 @@ public final class CellRun {
   private Optional<Failure> faulty() {
     return snippets.stream()
         .filter(one -> !(one instanceof VarSnippet) && shell.status(one).isActive())
-        .filter(one -> shell.diagnostics(one).anyMatch(Diag::isError))
+        .filter(one -> shell.diagnostics(one).anyMatch(CellRun::isOwnError))
         .findFirst()
         .map(one -> compileErrors.rejected(one, tracebacks.placeOf(one)));
+  }
+
+  /** A call that fits no method may still wait for an overload in a later cell. */
+  private static boolean isOwnError(Diag problem) {
+    return problem.isError() && !problem.getCode().startsWith("compiler.err.cant.apply.symbol");
   }
 
   /** The value of the last snippet, or null. */
