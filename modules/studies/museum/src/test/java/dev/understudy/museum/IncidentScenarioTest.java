@@ -26,7 +26,6 @@ class IncidentScenarioTest {
         .toList();
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("shortIncidents")
   @DisplayName("The damage occurs, and the repair prevents it")
