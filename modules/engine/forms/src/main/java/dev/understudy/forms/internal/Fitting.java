@@ -39,11 +39,22 @@ final class Fitting {
       + " values as an old type than as today's. Name the type that wrote it with TypeRules.assuming";
 
   private final TypeForm form;
+  private final boolean isStrict;
   private Grade grade = Grade.EXACT;
   private String reason = "";
 
   Fitting(TypeForm form) {
+    this(form, false);
+  }
+
+  /** A strict fitting refuses an unknown field, whatever its value, unless a rule drops it. */
+  Fitting(TypeForm form, boolean isStrict) {
     this.form = form;
+    this.isStrict = isStrict;
+  }
+
+  private Fitting another() {
+    return new Fitting(form, isStrict);
   }
 
   Fit fit(int part, Object json) {
@@ -65,7 +76,7 @@ final class Fitting {
     if (part.old().isEmpty() || json == null) {
       return asPart(part, json, place);
     }
-    Fit today = new Fitting(form).fitAs(part, json, place);
+    Fit today = another().fitAs(part, json, place);
     Map<Integer, Fit> fits = new LinkedHashMap<>(Collections.singletonMap(index, today));
     for (int old : part.old()) {
       boolean isAlike =
@@ -73,7 +84,7 @@ final class Fitting {
       if (isShapeless(old)
           ? form.rules != null && today.grade() != Grade.EXACT
           : isAlike || today.grade() != Grade.EXACT) {
-        fits.put(old, new Fitting(form).fit(old, json));
+        fits.put(old, another().fit(old, json));
       }
     }
     int best =
@@ -124,7 +135,7 @@ final class Fitting {
       case ENUM ->
         part.members().containsKey(json.toString())
             ? json
-            : refuse("unknown constant " + quote(json) + " of " + part.name());
+            : refuse("unknown constant " + quote(json) + " of " + part.name() + in(place));
       case LIST, MAP -> elements(part, json, place);
       case RECORD ->
         json instanceof Map<?, ?> fields ? fields(part, fields) : wrong(json, place, part.name());
@@ -156,8 +167,7 @@ final class Fitting {
 
   /** A name in JSON is a text, even if the key was a number. */
   private Object keyOf(int part, String name) {
-    return new Fitting(form).fit(part, name).grade() == Grade.UNREADABLE
-            && name.matches("0|-?[1-9]\\d*")
+    return another().fit(part, name).grade() == Grade.UNREADABLE && name.matches("0|-?[1-9]\\d*")
         ? new BigInteger(name)
         : name;
   }
@@ -179,6 +189,9 @@ final class Fitting {
           + ", so a field may have been renamed");
     }
     for (Object name : unknown) {
+      if (isStrict && !part.dropped().contains(name)) {
+        return refuse("unknown field " + part.name() + "." + name);
+      }
       note(
           isDefault(json.get(name)) || part.dropped().contains(name)
               ? Grade.IGNORES_DEFAULT
@@ -210,12 +223,12 @@ final class Fitting {
     part.members().forEach((name, index) -> {
       Part each = form.parts.get(index);
       if ((each.members().keySet().containsAll(json.keySet()) || !each.old().isEmpty())
-          && new Fitting(form).fit(index, json).grade() != Grade.UNREADABLE) {
+          && another().fit(index, json).grade() != Grade.UNREADABLE) {
         fitting.add(name);
       }
     });
     if (tagOf(json) != null) {
-      return refuse("unknown case " + first + " of " + part.name());
+      return refuse("unknown case " + first + " of " + part.name() + in(place));
     } else if (form.isNumbered()) {
       return refuse(
           "the text names no case of " + part.name() + ", and a numbered release does not guess");
@@ -280,6 +293,10 @@ final class Fitting {
           .findFirst();
     }
     return sent != null && read == null ? Optional.of(field) : Optional.empty();
+  }
+
+  private String in(String place) {
+    return isStrict ? " in " + place : "";
   }
 
   private Object wrong(Object json, String place, String expected) {
