@@ -16,6 +16,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.understudy</groupId>
+      <artifactId>understudy-cluster</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.understudy</groupId>
       <artifactId>understudy-storage</artifactId>
       <version>${project.version}</version>
     </dependency>

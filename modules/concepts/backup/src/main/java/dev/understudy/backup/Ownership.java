@@ -111,7 +111,7 @@ final class Ownership implements RecordWalk.Visitor {
   private RefusedBackupException refusal(String evidence) {
     return new RefusedBackupException(
         "%s in this target is a backup of another copy of this store, and %s. If this store replaces"
-            + " that one, call takeOver(store) once, or ./lab backup create --take-over; the other's"
+            + " that one, call takeOver once, or ./lab backup create --take-over; the other's"
             + " backups are then refused. If both go on, give this one a target of its own",
         newest.id(), evidence);
   }

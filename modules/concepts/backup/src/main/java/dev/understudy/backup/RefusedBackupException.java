@@ -12,6 +12,7 @@ public final class RefusedBackupException extends RuntimeException {
   private final boolean isDamage;
   private final String alteredLink; // its id, or null
   private final String clockDoubt; // or null
+  private final String gap; // or null
 
   /** Says what is wrong; see {@link String#formatted}. */
   public RefusedBackupException(String message, Object... details) {
@@ -20,7 +21,13 @@ public final class RefusedBackupException extends RuntimeException {
 
   private RefusedBackupException(
       boolean isDamage, String alteredLink, String clockDoubt, String message) {
+    this(isDamage, alteredLink, clockDoubt, null, message);
+  }
+
+  private RefusedBackupException(
+      boolean isDamage, String alteredLink, String clockDoubt, String gap, String message) {
     super(message);
+    this.gap = gap;
     this.isDamage = isDamage;
     this.alteredLink = alteredLink;
     this.clockDoubt = clockDoubt;
@@ -41,12 +48,10 @@ public final class RefusedBackupException extends RuntimeException {
       Link parent, Point from, String why, boolean isLogDeleted) {
     String keep = ". So that the store keeps its log for the next backup, call"
         + " store.backedUpTo(link.manifest().to().lsn()) after each full or incremental one";
-    return new RefusedBackupException(
-        "%s ends with %s, and the log of the store does not continue from there: %s%s",
-        parent == null ? "the snapshot" : parent.id(),
-        from,
-        why,
-        parent == null ? "" : "; make a full backup" + (isLogDeleted ? keep : ""));
+    String gap = "%s ends with %s, and the log of the store does not continue from there: %s"
+        .formatted(parent == null ? "the snapshot" : parent.id(), from, why);
+    String advice = parent == null ? "" : "; make a full backup" + (isLogDeleted ? keep : "");
+    return new RefusedBackupException(false, null, null, gap, gap + advice);
   }
 
   static RefusedBackupException wrongClock(String message, Object... details) {
@@ -66,6 +71,11 @@ public final class RefusedBackupException extends RuntimeException {
   /** The id of the link whose bytes do not match its manifest, if that is the reason. */
   Optional<String> alteredLink() {
     return Optional.ofNullable(alteredLink);
+  }
+
+  /** If the log of the store does not continue a backup: the evidence, without the advice. */
+  Optional<String> gap() {
+    return Optional.ofNullable(gap);
   }
 
   /** If a wrong clock has left a time in doubt: the evidence, without the advice. */

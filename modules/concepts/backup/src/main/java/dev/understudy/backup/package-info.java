@@ -1,6 +1,7 @@
 /**
  * Start here: {@link Manifest}, {@link BackupWriter}, {@link Restore}, {@link CheckedChain}. The
- * notebook calls the writer through {@link Backups}.
+ * notebook calls the writer through {@link Backups}, and a program with records of its own through
+ * {@link DurableMap} and {@link BackupVault}.
  *
  * <p><b>Problem.</b> Replicas copy mistakes at once, and a disk, a fire or a person can destroy all
  * copies in one place. A backup elsewhere helps only if it shows a single moment, if every file
@@ -43,6 +44,22 @@
  * <p><b>Forks.</b> A store that is restored to an earlier point and written to begins another
  * history, which PostgreSQL calls a timeline. {@code Reach} finds out which one ran at a time. An
  * index that several histories have means that of the newest intact link with such a commit.
+ *
+ * <p><b>Times.</b> If the times of commits go backwards, or disagree with the backups' dates by more
+ * than a second, a clock was wrong. {@link Restore#toTime} then refuses the times that the wrong period
+ * may have touched: name the write with {@link Restore#toIndex}. If a store has no new commits, only a
+ * full backup lets a restore reach a later time.
+ *
+ * <p><b>Limits of a map.</b> Its folder holds two snapshots and the log that it keeps. That log can
+ * exceed its stated size by up to two snapshots or an eighth, and removed values stay in it. Opening a
+ * map, {@link DurableMap#entries} and a verification read all entries in one task of the event loop. An
+ * entry has at most {@link DurableMap#MAX_ENTRY_CHARS} characters. Writes that left the log before a
+ * backup had them leave a hole in the times that can be restored.
+ *
+ * <p><b>Without a map.</b> Snapshots delete the log of a {@link dev.understudy.storage.DurableStore},
+ * and {@link Backups} never prevents that. Call {@code store.backedUpTo(link.manifest().to().lsn())}
+ * after each full or incremental backup, and the store keeps its log until the next such call. A full
+ * backup begins at the newest snapshot, so make an incremental one just before it to leave no hole.
  *
  * <p><b>Extensions.</b> {@link Verification} restores a backup to prove it. {@link Retention}
  * deletes old backups, and {@link Backups#copyTo} copies them to another region. {@link TableDump}

@@ -160,7 +160,7 @@ class BackupScenarioTest {
       assertThatThrownBy(() -> result(backups.incremental(store)))
           .as("%d commands", commands)
           .isInstanceOf(RefusedBackupException.class)
-          .hasMessageContaining("takeOver(store)");
+          .hasMessageContaining("call takeOver once");
       if (commands == 30) {
         result(backups.takeOver(store));
         assertThat(hashOf(Restore.from(target))).isEqualTo(store.stateHash());

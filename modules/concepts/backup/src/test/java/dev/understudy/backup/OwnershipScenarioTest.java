@@ -57,7 +57,7 @@ class OwnershipScenarioTest {
     for (Kind kind : Kind.values()) {
       assertThatThrownBy(() -> result(backups.create(kind, store::hold)))
           .isInstanceOf(RefusedBackupException.class)
-          .hasMessageContainingAll("another copy", "takeOver(store)", "--take-over");
+          .hasMessageContainingAll("another copy", "call takeOver once", "--take-over");
     }
     assertThatThrownBy(() -> result(TableDump.in(target).write("rows", List.of("t"), store, clock)))
         .hasMessageContaining("another copy");
