@@ -14,7 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import javax.tools.ToolProvider;
@@ -28,6 +32,10 @@ class ListedTypesLawsTest {
   private static final int NESTED = Integer.getInteger("understudy.types.count", 40);
 
   record Link(URI target) {}
+
+  record Stock(Map<String, Integer> byName, Map<Boolean, Integer> bySale) {}
+
+  record Ranking(SortedMap<String, Integer> points) {}
 
   /** Stores what it gets in every way, and loads it at its next start. */
   private static final class Keeper extends Node {
@@ -79,7 +87,7 @@ class ListedTypesLawsTest {
           String story = "seed " + SEED + ", " + types.get(i).source() + ": " + parcel;
           assertThat(explained(story, () -> copiesOf(parcel, type)))
               .as(story)
-              .hasSize(6)
+              .hasSize(7)
               .allSatisfy(copy ->
                   assertThat(digest.applyAsLong(copy)).isEqualTo(digest.applyAsLong(parcel)));
         }
@@ -98,6 +106,38 @@ class ListedTypesLawsTest {
   }
 
   @Test
+  @DisplayName("A map with a null key travels and is saved, as it is in a command")
+  void nullKey() {
+    Stock stock = new Stock(Collections.singletonMap(null, 1), Collections.singletonMap(null, 2));
+    assertThat(copiesOf(stock, Stock.class)).hasSize(7).containsOnly(stock);
+  }
+
+  @Test
+  @DisplayName("No comparator travels in a simulation, because none does between processes")
+  void comparator() {
+    SortedMap<String, Integer> anyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    anyCase.putAll(Map.of("Bear", 1, "ape", 2));
+    List<Stock> arrived = new ArrayList<>();
+    Node receiver = new Node() {
+      @Override
+      protected Handlers handlers() {
+        return Handlers.of().on(Stock.class, (_, stock) -> arrived.add(stock));
+      }
+    };
+    try (Cluster cluster = Cluster.simulated(1).start(() -> receiver, "athens")) {
+      cluster.tell("berlin", "athens", new Stock(anyCase, Map.of()));
+      cluster.runFor(Duration.ofSeconds(1));
+      assertThat(arrived.getFirst().byName().keySet()).containsExactly("ape", "Bear");
+      assertThat(arrived.getFirst().byName().get("BEAR")).isNull();
+      assertThatThrownBy(() -> {
+            cluster.tell("berlin", "athens", new Ranking(anyCase));
+            cluster.runFor(Duration.ofSeconds(1));
+          })
+          .hasStackTraceContaining("Ranking.points would lose its comparator");
+    }
+  }
+
+  @Test
   @DisplayName("A disk still takes an unlisted class that reads back")
   void onDisk() {
     RecordSerializer disk = new RecordSerializer().binary();
@@ -105,14 +145,14 @@ class ListedTypesLawsTest {
     assertThat(disk.decode(disk.encodeChecked(new byte[0], link), Link.class)).isEqualTo(link);
   }
 
-  /** As a command, from another process, from a real disk, and thrice from a simulated one. */
+  /** As a command, from another process in both forms, from a real disk, and thrice from a simulated one. */
   private static <R extends Record> List<Record> copiesOf(Record parcel, Class<R> type) {
     ValueCodec<R> commands = ValueCodec.of(type);
     RecordSerializer real = new RecordSerializer().binary();
     Object sent = RecordWalk.copyOf(parcel);
-    RecordSerializer.REPEATABLE.checkMessage(sent);
     List<Record> copies = new ArrayList<>(List.of(
         commands.decode(commands.encode(type.cast(parcel))),
+        type.cast(RecordSerializer.REPEATABLE.asReceived(sent)),
         real.decode(real.encode(sent, type), type),
         real.decode(real.encodeChecked(new byte[0], sent), type)));
     try (Cluster cluster = Cluster.simulated(1).start(() -> new Keeper(type), "athens", "berlin")) {

@@ -3,6 +3,7 @@ package dev.understudy.crdt.suite;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
+import dev.understudy.cluster.protocol.ImmutableRecord;
 import dev.understudy.forms.internal.NotStored;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -23,9 +24,10 @@ final class Replica<S, E> extends Node {
 
   /**
    * A value, the changes that it must include, and the hash that it had at first. The learner chooses
-   * the value's type, so it is never encoded, and reaches only the nodes of this JVM.
+   * the value's type, so it is neither encoded nor copied, and reaches only the nodes of this JVM.
    */
-  record Copy<S, E>(@NotStored S value, @NotStored Known<E> known, int hash) {
+  record Copy<S, E>(@NotStored S value, @NotStored Known<E> known, int hash)
+      implements ImmutableRecord {
     Copy(S value, Known<E> known) {
       this(value, known, Objects.hashCode(value));
     }

@@ -43,6 +43,13 @@ final class Order {
     return container instanceof PriorityQueue || container instanceof PriorityBlockingQueue;
   }
 
+  /** True if the container sorts itself by a rule that its elements do not carry to another process. */
+  static boolean hasOwnRule(Object container) {
+    Comparator<?> comparator = comparatorOf(container);
+    return hasPriorities(container)
+        || (comparator != null && !comparator.equals(Comparator.<String>naturalOrder()));
+  }
+
   /** The comparator of a container that sorts itself, which may be the natural order; or null. */
   static Comparator<?> comparatorOf(Object container) {
     Comparator<?> chosen;

@@ -36,6 +36,7 @@ public final class RecordWalk {
   private long textBytes; // the size of the rest, roughly, if it is weighing
   private boolean isWeighing; // looks also into what cannot change
   private boolean isThawing; // copies also the collections that cannot change
+  private boolean hasMetComparator;
   private Object lastLongText; // it takes no more memory if it comes again
 
   /** The record itself if nothing in it can change, otherwise a copy. */
@@ -78,8 +79,14 @@ public final class RecordWalk {
     return partBytes + textBytes;
   }
 
+  /** True if the record has a comparator or priorities, which the copy keeps and JSON does not. */
+  public boolean hasMetComparator() {
+    return hasMetComparator;
+  }
+
   /** Prepares for the next record. */
   public void clear() {
+    hasMetComparator = false;
     partBytes = 0;
     textBytes = 0;
   }
@@ -143,6 +150,7 @@ public final class RecordWalk {
 
   @SuppressWarnings("unchecked") // the copy of a JsonObject's map has the same keys
   private Object visitPart(Object value, Shape shape, Slot slot, int depth) {
+    hasMetComparator |= Order.hasOwnRule(value);
     if (value instanceof Map<?, ?> map) {
       Object[] keys = map.keySet().toArray();
       Object[] values = map.values().toArray();

@@ -65,14 +65,18 @@ public final class Safeguards {
     if (copy != envelope.message()) {
       limit.hasCopied = true;
     }
+    boolean hasComparator = sending.hasMetComparator();
     sending.clear();
-    return with(envelope, copy);
+    return with(envelope, hasComparator ? RecordSerializer.REPEATABLE.asReceived(copy) : copy);
   }
 
   private Envelope amongProcesses(Envelope envelope) {
-    Object copy = RecordWalk.copyOf(envelope.message());
-    if (!RoundTrip.isExact(copy.getClass()) && isRemote(envelope)) {
-      RecordSerializer.REPEATABLE.checkMessage(copy);
+    sending.clear();
+    Object copy = sending.through(envelope.message());
+    if (sending.hasMetComparator()) {
+      return with(envelope, RecordSerializer.REPEATABLE.asReceived(copy));
+    } else if (!RoundTrip.isExact(copy.getClass()) && isRemote(envelope)) {
+      var _ = RecordSerializer.REPEATABLE.asReceived(copy);
     }
     return with(envelope, copy);
   }

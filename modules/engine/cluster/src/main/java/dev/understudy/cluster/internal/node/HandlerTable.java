@@ -1,13 +1,13 @@
 package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.Handlers;
+import dev.understudy.cluster.internal.codec.MessageTypes;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** What a node has declared with {@link Handlers}. */
 public final class HandlerTable {
@@ -29,7 +29,7 @@ public final class HandlerTable {
 
   /** A sealed interface stands for each of its records, so a subclass can still replace one. */
   public <M> void add(Class<M> type, BiConsumer<String, ? super M> handler) {
-    for (Class<?> one : recordsOf(type)) {
+    for (Class<?> one : MessageTypes.leaves(type).toList()) {
       if (one == Object.class || Modifier.isAbstract(one.getModifiers())) {
         throw new IllegalArgumentException("no message would reach a handler for "
             + one.getSimpleName() + ": name a record, or a sealed interface of records");
@@ -42,7 +42,7 @@ public final class HandlerTable {
   }
 
   public void remove(Class<?> type) {
-    for (Class<?> one : recordsOf(type)) {
+    for (Class<?> one : MessageTypes.leaves(type).toList()) {
       if (byType.remove(one) == null) {
         throw new IllegalArgumentException(
             "no handler for " + one.getSimpleName() + " to replace: add one with on(...)");
@@ -81,7 +81,7 @@ public final class HandlerTable {
   /** Throws if a type of message has no handler. */
   void check(String node) {
     List<String> missing = families.stream()
-        .flatMap(family -> recordsOf(family).stream())
+        .flatMap(MessageTypes::leaves)
         .filter(type -> !byType.containsKey(type))
         .map(Class::getSimpleName)
         .toList();
@@ -110,15 +110,5 @@ public final class HandlerTable {
           + "', which is none of its messages");
     }
     handler.accept(from, message);
-  }
-
-  /** The type itself unless it is sealed. A record may belong to two nested interfaces. */
-  private static List<Class<?>> recordsOf(Class<?> type) {
-    return type.isSealed()
-        ? Stream.of(type.getPermittedSubclasses())
-            .flatMap(permitted -> recordsOf(permitted).stream())
-            .distinct()
-            .toList()
-        : List.of(type);
   }
 }
