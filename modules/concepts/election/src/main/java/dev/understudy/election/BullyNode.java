@@ -3,6 +3,7 @@ package dev.understudy.election;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.protocol.Elector;
 import dev.understudy.election.BullyMessage.Answer;
 import dev.understudy.election.BullyMessage.Coordinator;
 import dev.understudy.election.BullyMessage.Election;
@@ -19,7 +20,7 @@ import java.util.List;
  * only slow, or cut off, is then still coordinator when the next one takes over: there are two at
  * once, and nothing shows which of them is the later one. {@link TermBullyNode} adds that.
  */
-public final class BullyNode extends Node {
+public final class BullyNode extends Node implements Elector {
   /**
    * The state as seen by tests and tools.
    *
@@ -130,6 +131,11 @@ public final class BullyNode extends Node {
 
   private boolean isHigher(String node) {
     return node.compareTo(self()) > 0;
+  }
+
+  @Override
+  public String knownLeader() {
+    return coordinator;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.understudy.election;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.Require;
+import dev.understudy.cluster.protocol.Elector;
 import dev.understudy.election.TermMessage.Answer;
 import dev.understudy.election.TermMessage.Coordinator;
 import dev.understudy.election.TermMessage.Election;
@@ -20,7 +21,7 @@ import java.util.List;
  * listens first, and is no candidate until then; so a node with a high name that fails again and
  * again does not take over again and again.
  */
-public class TermBullyNode extends Node {
+public class TermBullyNode extends Node implements Elector {
   /** The part of the state that is durable. */
   record Term(long number) {}
 
@@ -145,6 +146,11 @@ public class TermBullyNode extends Node {
 
   private boolean isHigher(String node) {
     return node.compareTo(self()) > 0;
+  }
+
+  @Override
+  public String knownLeader() {
+    return coordinator;
   }
 
   @Override

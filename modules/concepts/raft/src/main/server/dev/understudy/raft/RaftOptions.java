@@ -1,5 +1,6 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.Require;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class RaftOptions {
   /** A member waits one to two of these for a leader; 1 s by default. Choose more than any pause. */
   public RaftOptions withElectionTimeout(Duration timeout) {
 
-    return with(copy -> copy.electionTimeout = RaftNode.checked(timeout));
+    return with(copy -> copy.electionTimeout = Require.positive("the election timeout", timeout));
   }
 
   /** A leader with nothing to send is heard this often; a third of the election timeout by default. */

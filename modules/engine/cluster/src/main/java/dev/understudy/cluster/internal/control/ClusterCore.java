@@ -12,6 +12,7 @@ public final class ClusterCore {
   public final Faults faults;
   public final Inspector inspector;
   public final RoleListeners roles;
+  public final LeaderListeners leaders;
   final PictureSource pictures;
   final ClusterWorld world;
 
@@ -22,6 +23,8 @@ public final class ClusterCore {
     faults = new Faults(world, events.recorder, members);
     inspector = new Inspector(world, members);
     roles = new RoleListeners(world, events.recorder);
+    leaders = new LeaderListeners(members, roles);
+    events.onClose(leaders::close);
     pictures = new PictureSource(world, members, events.recorder);
     world.onDrop(members::onDropped);
   }

@@ -17,16 +17,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The listeners of {@link Cluster#onRole}. Any thread may add one, or change a role. */
+/** The listeners of {@link Cluster#onRole} and of a {@code LeaderWatch}. Any thread may add one, or change a role. */
 public final class RoleListeners {
   private final ClusterWorld world;
   private final Recorder recorder;
   private final ListenerBarrier barrier;
   private final AtomicBoolean isListening = new AtomicBoolean();
-  private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+  private final List<Subscription<?>> subscriptions = new CopyOnWriteArrayList<>();
 
   RoleListeners(ClusterWorld world, Recorder recorder) {
     this.world = world;
@@ -35,12 +37,21 @@ public final class RoleListeners {
   }
 
   public void add(Member member, Consumer<? super MemberRole> callback) {
+    follow(member, RoleListeners::roleOf, callback, () -> false);
+  }
+
+  /** Tells what a life shows, over all restarts of the member, until the listener is done. */
+  <T> void follow(
+      Member member,
+      Function<Optional<Life>, T> shown,
+      Consumer<? super T> callback,
+      BooleanSupplier isDone) {
     ListenerOwner owner = ListenerOwner.current().orElse(world.contextForListeners());
-    Listener<MemberRole> listener = new Listener<>(callback, owner);
+    Listener<T> listener = new Listener<>(callback, owner);
     if (!isListening.getAndSet(true)) {
       recorder.listen(this::onEvent);
     }
-    subscriptions.add(new Subscription(member, listener));
+    subscriptions.add(new Subscription<>(member, shown, listener, isDone));
     refresh(member.name);
   }
 
@@ -57,9 +68,8 @@ public final class RoleListeners {
     barrier.await(open, listening);
   }
 
-  private Stream<Subscription> of(String name) {
-    return subscriptions.stream()
-        .filter(each -> each.member.name.equals(name) && !each.listener.hasEnded());
+  private Stream<Subscription<?>> of(String name) {
+    return subscriptions.stream().filter(each -> each.member.name.equals(name) && !each.hasEnded());
   }
 
   private void onEvent(TraceEvent event) {
@@ -69,37 +79,45 @@ public final class RoleListeners {
   }
 
   private void refresh(String name) {
-    subscriptions.removeIf(each -> each.listener.hasEnded());
+    subscriptions.removeIf(Subscription::hasEnded);
     of(name).forEach(this::refresh);
   }
 
-  private void refresh(Subscription subscription) {
+  private void refresh(Subscription<?> subscription) {
     NodeCore node = subscription.member.node;
-    if (node != null && subscription.follows(node)) {
-      node.life().onRole(() -> refresh(node.self()));
-      node.life().end().onComplete(ended -> refresh(subscription));
+    if (node != null && node.life().onChange(() -> refresh(node.self()))) {
+      node.life().end().onComplete(_ -> refresh(node.self()));
     }
     subscription.tellChange();
   }
 
-  /** One listener, and what it was last told. */
-  private final class Subscription {
-    final Member member;
-    final Listener<MemberRole> listener;
-    private NodeCore followed; // the incarnation whose end is watched
-    private volatile MemberRole told;
-    private Future<Void> heard = Future.succeededFuture(); // the last role that it was told
+  private static MemberRole roleOf(Optional<Life> life) {
+    return life.map(Life::role).orElse(Life.DOWN);
+  }
 
-    Subscription(Member member, Listener<MemberRole> listener) {
+  /** One listener, and what it was last told. */
+  private final class Subscription<T> {
+    final Member member;
+    final Listener<T> listener;
+    private final Function<Optional<Life>, T> shown;
+    private final BooleanSupplier isDone;
+    private volatile MemberRole seenRole;
+    private T told;
+    private Future<Void> heard = Future.succeededFuture(); // the last value that it was told
+
+    Subscription(
+        Member member,
+        Function<Optional<Life>, T> shown,
+        Listener<T> listener,
+        BooleanSupplier isDone) {
       this.member = member;
+      this.shown = shown;
       this.listener = listener;
+      this.isDone = isDone;
     }
 
-    /** True the first time that it sees this incarnation. */
-    synchronized boolean follows(NodeCore node) {
-      boolean isNew = followed != node;
-      followed = node;
-      return isNew;
+    boolean hasEnded() {
+      return listener.hasEnded() || isDone.getAsBoolean();
     }
 
     boolean isBehind() {
@@ -108,7 +126,7 @@ public final class RoleListeners {
       return traced != null
           && member.status() == NodeView.Status.UP
           && !node.life().end().isComplete()
-          && !new MemberRole(traced.role(), traced.epoch()).equals(told);
+          && !new MemberRole(traced.role(), traced.epoch()).equals(seenRole);
     }
 
     synchronized Optional<Notification> unheard() {
@@ -118,17 +136,19 @@ public final class RoleListeners {
           .map(to -> new Notification(to, heard));
     }
 
-    /** Reads the role under the lock, so that a late call cannot tell an old one. */
+    /** Reads the value under the lock, so that a late call cannot tell an old one. */
     synchronized void tellChange() {
-      MemberRole role = member.node == null ? Life.DOWN : member.node.life().role();
-      if (role.equals(told)) {
+      Optional<Life> life = Optional.ofNullable(member.node).map(NodeCore::life);
+      seenRole = roleOf(life);
+      T value = shown.apply(life);
+      if (value.equals(told)) {
         return;
       }
-      told = role;
+      told = value;
       if (world.hasTimeEnded()) {
-        listener.tellAfterSimulation(role);
+        listener.tellAfterSimulation(value);
       } else {
-        heard = listener.tell(role);
+        heard = listener.tell(value);
       }
     }
   }

@@ -1,8 +1,11 @@
 package dev.understudy.cluster.internal.node;
 
+import dev.understudy.cluster.LeaderWatch.Leader;
 import dev.understudy.cluster.MemberRole;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -28,6 +31,8 @@ public final class Life {
   static final MemberRole UP = new MemberRole("up", 0);
   public static final MemberRole DOWN = new MemberRole("down", 0);
 
+  private static final Leader NO_LEADER = new Leader("", 0);
+
   private volatile boolean killed;
   private final Promise<Throwable> failure = Promise.promise();
   private final Promise<Void> end;
@@ -37,7 +42,8 @@ public final class Life {
   private final Entrance entrance;
   private volatile MemberRole role = UP; // the last one whose term is durable
   private int waitingRoles; // on the node's event loop only
-  private volatile Runnable onRole = () -> {};
+  private volatile Leader leader = NO_LEADER; // as its last durable turn knew it
+  private final AtomicReference<Runnable> onChange = new AtomicReference<>();
 
   /** Creates a life that completes this promise and closes this entrance at its {@link #end}. */
   Life(Promise<Void> end, Entrance entrance) {
@@ -113,12 +119,29 @@ public final class Life {
 
   private void tell(MemberRole durable) {
     role = durable;
-    onRole.run();
+    announceChange();
   }
 
-  /** Sets the one action that runs after each {@link #become}. */
-  public void onRole(Runnable action) {
-    onRole = action;
+  /** The leader that the node knows, if it is an {@code Elector} and runs. */
+  public Optional<Leader> leader() {
+    return Optional.of(leader).filter(known -> !known.name().isEmpty() && !end().isComplete());
+  }
+
+  /** Called when a turn is durable, and with it the term of its role. */
+  void follow(String name) {
+    if (!name.equals(leader.name()) || role.epoch() != leader.term()) {
+      leader = new Leader(name, role.epoch());
+      announceChange();
+    }
+  }
+
+  private void announceChange() {
+    Optional.ofNullable(onChange.get()).ifPresent(Runnable::run);
+  }
+
+  /** Sets the one action that runs after each change of role or leader. False if there is one already. */
+  public boolean onChange(Runnable action) {
+    return onChange.compareAndSet(null, action);
   }
 
   public boolean isKilled() {

@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.node;
 
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.internal.journal.Journal;
+import dev.understudy.cluster.protocol.Elector;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 
@@ -227,6 +228,9 @@ final class Turns {
 
   private void release() {
     outbox.release();
+    if (node.verticle() instanceof Elector elector) {
+      life.follow(elector.knownLeader());
+    }
     schedule();
   }
 
