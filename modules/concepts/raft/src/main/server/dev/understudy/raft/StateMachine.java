@@ -1,5 +1,8 @@
 package dev.understudy.raft;
 
+import dev.understudy.cluster.protocol.ReplicatedStore;
+import java.util.function.Supplier;
+
 /**
  * What a {@link RaftServer} replicates. Every member has an instance of its own, and applies the same
  * commands in the same order, each once, however often its client has sent it.
@@ -55,5 +58,16 @@ public interface StateMachine<C, R, S> {
   /** True if the command changes nothing. The leader then applies it alone, without the log. */
   default boolean isReadOnly(C command) {
     return false;
+  }
+
+  /**
+   * Your machine as the store of a {@code LogReplica}, which replicates it in any mode and without an
+   * election. Its client is a {@link RaftClient}. That log is never compacted, and your types must not
+   * change: a member stops rather than skip the commands of other types.
+   *
+   * @param machines gives a new, empty machine at each call
+   */
+  static Supplier<ReplicatedStore> stores(Supplier<? extends StateMachine<?, ?, ?>> machines) {
+    return MachineStore.allOf(machines);
   }
 }

@@ -98,9 +98,10 @@ class LessonReadmesRealTimeTest {
   @DisplayName("The program prints what the README shows and nothing else, in each world it names")
   void program(String lesson) throws Exception {
     String readme = readme(lesson);
-    assertRuns(lesson, readme);
+    String needed = lesson.equals("replication") ? "replication raft" : lesson;
+    assertRuns(needed, readme);
     if (readme.contains("// or Cluster.simulated(42)")) {
-      assertRuns(lesson, readme.replace("Cluster.local()", "Cluster.simulated(42)"));
+      assertRuns(needed, readme.replace("Cluster.local()", "Cluster.simulated(42)"));
     }
   }
 
