@@ -11,4 +11,12 @@
   <artifactId>understudy-fencing</artifactId>
   <name>Understudy :: fencing</name>
   <description>Keeping an old leader from doing harm: epochs, leases, STONITH, a witness</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

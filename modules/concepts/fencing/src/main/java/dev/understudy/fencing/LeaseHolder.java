@@ -9,7 +9,10 @@ import dev.understudy.fencing.LeaseMessage.Granted;
 import dev.understudy.fencing.TokenMessage.Acquire;
 import dev.understudy.fencing.TokenMessage.Acquired;
 import dev.understudy.fencing.TokenMessage.Taken;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -44,6 +47,7 @@ public final class LeaseHolder extends Node {
   private Lease lease;
   private LeaseRenewal renewal; // null while it waits
   private volatile State latest = new State(0, Duration.ZERO); // other threads read it
+  private final List<Promise<Long>> waiting = new ArrayList<>(); // the callers of acquired()
 
   /** Creates a holder that asks the lease server with this name. */
   public LeaseHolder(String server) {
@@ -56,6 +60,14 @@ public final class LeaseHolder extends Node {
     return held.token() > 0 && !endOfLife().isComplete() && now().compareTo(held.expiry()) < 0
         ? OptionalLong.of(held.token())
         : OptionalLong.empty();
+  }
+
+  /**
+   * Completes with the fencing token as soon as this node has the lease, which may be at once. It fails if
+   * the node ends first. Any thread may call this.
+   */
+  public Future<Long> acquired() {
+    return begin(caller -> token().ifPresentOrElse(caller::complete, () -> waiting.add(caller)));
   }
 
   @Override
@@ -103,6 +115,8 @@ public final class LeaseHolder extends Node {
       cancelTimer("acquire");
       holdUntilExpiry(acquired.token());
       traceRole("holder", acquired.token());
+      waiting.forEach(caller -> caller.complete(acquired.token()));
+      waiting.clear();
       renewEvery(acquired.length().dividedBy(RENEWALS_PER_LEASE));
     }
   }
