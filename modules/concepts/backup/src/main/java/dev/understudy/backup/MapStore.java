@@ -1,7 +1,7 @@
 package dev.understudy.backup;
 
 import dev.understudy.cluster.internal.CallingVerticle;
-import dev.understudy.cluster.internal.StoredValues;
+import dev.understudy.cluster.protocol.StoredValues;
 import dev.understudy.storage.Command;
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DurableStore;

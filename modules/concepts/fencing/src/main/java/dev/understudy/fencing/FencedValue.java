@@ -1,7 +1,7 @@
 package dev.understudy.fencing;
 
 import dev.understudy.cluster.Cluster;
-import dev.understudy.cluster.internal.StoredValues;
+import dev.understudy.cluster.protocol.StoredValues;
 import dev.understudy.fencing.StorageMessage.Refused;
 import io.vertx.core.Future;
 import java.util.Optional;

@@ -81,10 +81,16 @@ class ApiPageTest {
                 .filter(used ->
                     !classes.contains(used) && Modifier.isPublic(type(used).getModifiers()))
                 .forEach(used -> leaks
-                    .computeIfAbsent(
-                        type.getSimpleName() + "." + signature.name(), name -> new TreeSet<>())
+                    .computeIfAbsent(nameOf(type, signature), name -> new TreeSet<>())
                     .add(used))));
     return leaks;
+  }
+
+  /** A nested class counts as one member of its enclosing class. */
+  private static String nameOf(Class<?> type, Signature signature) {
+    return type.isMemberClass()
+        ? type.getEnclosingClass().getSimpleName() + "." + type.getSimpleName()
+        : type.getSimpleName() + "." + signature.name();
   }
 
   private record Signature(String name, String text) {

@@ -1,4 +1,4 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

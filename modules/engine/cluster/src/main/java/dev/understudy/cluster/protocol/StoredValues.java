@@ -1,7 +1,8 @@
-package dev.understudy.cluster.internal;
+package dev.understudy.cluster.protocol;
 
 import dev.understudy.cluster.Require;
 import dev.understudy.cluster.ValueCodec;
+import dev.understudy.cluster.internal.CodecAccess;
 import dev.understudy.forms.internal.FormCodec;
 
 /**
