@@ -16,6 +16,9 @@ import dev.understudy.forms.internal.FormCodec;
  * @param <T> the type of the values
  */
 public final class StoredValues<T> {
+  /** Two copies fit a record of a journal, even if each character needs an escape of six bytes. */
+  private static final int MAX_CHARACTERS = 1_000_000;
+
   private final Class<T> type;
   private final FormCodec<T> codec;
 
@@ -33,6 +36,22 @@ public final class StoredValues<T> {
   public String encode(T value) {
     String text = codec.encode(Require.given("the " + type.getSimpleName(), value));
     codec.checkIfAnnotated(value, text);
+    return text;
+  }
+
+  /**
+   * Like {@link #encode}, for a node, which would stop if it could not save the text with its key.
+   *
+   * @param key empty if there is none
+   */
+  public String encodeForNode(String key, T value) {
+    String text = encode(value);
+    long length = (long) Require.given("key", key).length() + text.length();
+    if (length > MAX_CHARACTERS) {
+      throw new IllegalArgumentException("this " + type.getSimpleName() + " has " + length
+          + " characters as JSON, with its key if it has one, and the limit is " + MAX_CHARACTERS
+          + ": split it, or store it elsewhere and share its address");
+    }
     return text;
   }
 

@@ -90,6 +90,15 @@ class StoredValuesTest {
         .withMessageContaining("secret");
   }
 
+  @Test
+  @DisplayName("A value that is too large for a node is refused with the limit")
+  void refusesWhatNoNodeSaves() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> StoredValues.of(Name.class).encodeForNode("toy", new Name("x".repeat(1_000_000))))
+        .withMessageContaining("the limit is 1000000");
+  }
+
   private static void assertRefused(Class<?> type, String text, String field) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> StoredValues.of(type).decode("toy", text))

@@ -34,6 +34,10 @@ public final class EngineAccess {
     return CLUSTERS.get().apply(cluster).members.get(name);
   }
 
+  static ClusterCore core(Cluster cluster) {
+    return CLUSTERS.get().apply(cluster);
+  }
+
   /** The present disk of a node in a simulation. */
   public static Disk disk(Cluster cluster, String name) {
     return CLUSTERS.get().apply(cluster).world.disk(name).disk();

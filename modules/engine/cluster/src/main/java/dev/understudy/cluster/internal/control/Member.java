@@ -55,6 +55,7 @@ public final class Member {
   final Failpoints failpoints = new Failpoints();
   final Failpoints pausepoints = new Failpoints();
   final HeldMessages held = new HeldMessages();
+  final MemberWatches watches = new MemberWatches(this);
 
   Member(
       String name, Part part, Supplier<? extends Node> factory, Journal journal, MessageIds ids) {
