@@ -10,6 +10,9 @@ import java.util.TreeMap;
  * Says when a node sends its whole value to a peer. That is in each round of 100 ms, unless the value
  * is large and both know that the other has it. Then the interval grows with the value, from one
  * second to three. A silent peer may be behind a partition, so it is offered the value in each round.
+ *
+ * <p>A very large value is not sent in each round even then, because any change would cost as much as
+ * the whole value. Changes travel as deltas, so this delays only the repair of a lost one.
  */
 final class GossipTimer {
   private static final Duration ROUND = Duration.ofMillis(100);
@@ -17,6 +20,7 @@ final class GossipTimer {
   private static final long MIN_IDLE_ROUNDS = 10;
   private static final long MAX_IDLE_ROUNDS = 30;
   private static final long WEIGHT_PER_FURTHER_ROUND = 5000;
+  private static final long MAX_WEIGHT_PER_ROUND = 20_000; // on average, up to MAX_IDLE_ROUNDS
   private static final long MAX_REPEAT_ROUNDS = 7; // an idle peer's messages are further apart
 
   /** A peer whose last message was this node's whole value. */
@@ -27,6 +31,7 @@ final class GossipTimer {
 
   private final NodeAccess node;
   private long round;
+  private long nextRound; // the first in which the value may be sent again
 
   // Since the value last changed.
   private final Map<String, Agreement> agreements = new TreeMap<>(); // by peer
@@ -59,13 +64,16 @@ final class GossipTimer {
   /** Runs the action that sends the value to this peer, unless this round can do without it. */
   void sendIfDue(String peer, Record value, Runnable send) {
     Agreement agreement = agreements.get(peer);
-    if (agreement == null) {
-      send.run();
-    } else if (agreement.isUnconfirmed || round % idleRounds(value) == 0) {
+    boolean isDue = agreement == null || agreement.isUnconfirmed || round % idleRounds(value) == 0;
+    if (!isDue || round < nextRound) {
+      return;
+    }
+    if (agreement != null) {
       agreement.isUnconfirmed = false;
       agreement.lastHeard = -1;
-      send.run();
     }
+    nextRound = round + Math.min(MAX_IDLE_ROUNDS, weightOf(value) / MAX_WEIGHT_PER_ROUND);
+    send.run();
   }
 
   void awaitRound(Runnable next) {
@@ -73,11 +81,15 @@ final class GossipTimer {
     node.setTimer("gossip", ROUND, next);
   }
 
-  private long idleRounds(Record value) {
+  private long weightOf(Record value) {
     if (weight == 0) {
       weight = Values.weight(value);
     }
-    return weight < LARGE_WEIGHT
+    return weight;
+  }
+
+  private long idleRounds(Record value) {
+    return weightOf(value) < LARGE_WEIGHT
         ? 1
         : Math.min(MAX_IDLE_ROUNDS, MIN_IDLE_ROUNDS + weight / WEIGHT_PER_FURTHER_ROUND);
   }

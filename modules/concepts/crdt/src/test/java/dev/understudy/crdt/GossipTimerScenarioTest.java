@@ -95,7 +95,7 @@ class GossipTimerScenarioTest extends WithCluster {
   }
 
   @Test
-  @DisplayName("The first rounds after a change or a start are quick, however large the value is")
+  @DisplayName("The first rounds after a change or a start are quick for a large value too")
   void quickRounds() {
     settleWith(200_000);
     cluster.isolate("cyrene");
@@ -104,6 +104,18 @@ class GossipTimerScenarioTest extends WithCluster {
     cluster.crash("athens");
     cluster.restart("athens");
     assertThat(sentByAthensIn(SECOND)).isGreaterThanOrEqualTo(10);
+  }
+
+  @Test
+  @DisplayName("A very large value is not sent whole in each round, and still repairs a lost delta")
+  void veryLarge() {
+    settleWith(9_000_000);
+    cluster.isolate("cyrene");
+    write(9_000_001);
+    assertThat(sentByAthensIn(SECOND.multipliedBy(2))).isBetween(2L, 4L);
+    cluster.heal();
+    cluster.runFor(SECOND);
+    assertThat(nodes.get("cyrene").state().text().length()).isEqualTo(9_000_001);
   }
 
   @Test
