@@ -70,6 +70,22 @@ final class DottedTable<V> extends AbstractMap<String, V> implements PersistentC
     return changed.isEmpty() ? here : here.changedTo(merged, changed);
   }
 
+  /**
+   * The keys at which two maps from {@link #of} differ. It takes no time for the parts that they
+   * share, so little for two versions of one map.
+   */
+  static <V> List<String> changedKeys(Map<String, V> before, Map<String, V> after) {
+    List<String> changed = new ArrayList<>();
+    Table<String, V> later = ((DottedTable<V>) after).table;
+    var _ = ((DottedTable<V>) before).table.mergeWith(later, true, (key, old, now) -> {
+      if (old == null || !old.equals(now)) {
+        changed.add(key);
+      }
+      return old;
+    });
+    return changed;
+  }
+
   /** Returns all dots of a context; null if there are more than so many. */
   private static List<Dot> dotsUpTo(int limit, DotContext context) {
     long room = (long) limit - context.detached().size();

@@ -29,7 +29,7 @@ public class MergingNode<S extends Record> extends Node {
 
   // Volatile.
   private S delta; // the changes of this turn; null if there are none
-  private final ValueListeners<S> listeners;
+  final ValueListeners<S> listeners;
   private final GossipTimer gossipTimer = new GossipTimer(this);
 
   /**

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -17,17 +18,19 @@ final class ValueListeners<S> {
   }
 
   private static final class Subscription<S> {
-    final Listener<S> listener;
+    final Consumer<S> listener;
+    final BooleanSupplier hasEnded;
     S told; // null at first
 
-    Subscription(Listener<S> listener) {
+    Subscription(Consumer<S> listener, BooleanSupplier hasEnded) {
       this.listener = listener;
+      this.hasEnded = hasEnded;
     }
 
     void tell(S value) {
       if (!value.equals(told)) {
         told = value;
-        listener.tell(value);
+        listener.accept(value);
       }
     }
   }
@@ -43,8 +46,20 @@ final class ValueListeners<S> {
   }
 
   /** Adds a listener, on any thread. Before the node has started, {@code begin} does nothing. */
-  void add(Consumer<? super S> listener) {
-    subscriptions.add(new Subscription<>(new Listener<>(listener, ListenerOwner.current())));
+  void add(Consumer<? super S> callback) {
+    Listener<S> listener = new Listener<>(callback, ListenerOwner.current());
+    subscribe(new Subscription<>(listener::tell, listener::hasEnded));
+  }
+
+  /** Like {@link #add}, for a listener without an owner, which stays until the result is run. */
+  Runnable follow(Consumer<S> listener) {
+    Subscription<S> subscription = new Subscription<>(listener, () -> false);
+    subscribe(subscription);
+    return () -> subscriptions.remove(subscription);
+  }
+
+  private void subscribe(Subscription<S> subscription) {
+    subscriptions.add(subscription);
     next.begin(_ -> tellWhenDurable());
   }
 
@@ -54,7 +69,7 @@ final class ValueListeners<S> {
       return;
     }
     isDue = true;
-    subscriptions.removeIf(each -> each.listener.hasEnded());
+    subscriptions.removeIf(each -> each.hasEnded.getAsBoolean());
     Future<S> durable = next.begin(promise -> {
       isDue = false;
       promise.complete(value.get());

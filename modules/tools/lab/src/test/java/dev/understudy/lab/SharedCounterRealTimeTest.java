@@ -51,7 +51,7 @@ class SharedCounterRealTimeTest {
   @BeforeEach
   void compile() throws Exception {
     page = Files.readString(Path.of("../../../docs/VERTX.md")).replace("\r\n", "\n");
-    String program = onPage("```java\n([^`]*class SharedCounter[^`]*)```");
+    String program = onPage("```java\n([^`]*DistributedCluster[^`]*SharedCounter[^`]*)```");
     command = LessonReadmesRealTimeTest.commandFor(program, "crdt distributed", folder);
   }
 
