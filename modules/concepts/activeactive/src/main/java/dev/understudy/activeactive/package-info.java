@@ -27,6 +27,11 @@
  *   <li>C8 siblings and merge lose no acknowledged write, unless a disk is lost.
  * </ul>
  *
+ * <p><b>Limits.</b> {@link ActiveMap} gives a program these nodes for its own records, of at most a
+ * million characters of JSON each. A node drops replaced versions from memory and disk, so both follow
+ * its data. A node that is far behind gets the current versions in parts of about a million characters,
+ * while its peers keep serving. Until it has the last part, it shows older values.
+ *
  * <p><b>Source.</b> DeCandia et al., "Dynamo" (2007); Kulkarni et al., "Logical Physical Clocks"
  * (2014); Preguiça et al., "Dotted Version Vectors" (2010).
  *
