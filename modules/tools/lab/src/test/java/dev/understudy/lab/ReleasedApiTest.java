@@ -24,7 +24,8 @@ import picocli.CommandLine;
 /**
  * The commands of the last release are still there, and so are the classes that its API.md linked.
  * A line of {@code members.txt} has a class and its members, and one of {@code flags.txt} a command
- * and its flags. For a release, {@code -Dunderstudy.released.update=true} replaces both lists.
+ * and its flags. {@code records.txt} has the {@link RecordNames} of its messages and stored records.
+ * For a release, {@code -Dunderstudy.released.update=true} replaces the lists.
  */
 @Tag("checks")
 class ReleasedApiTest {
@@ -42,7 +43,40 @@ class ReleasedApiTest {
       CommandLine lab = new CommandLineOnTrial(project).commands(List.of()).line("help", "all");
       Files.write(RELEASED.resolve("members.txt"), members.toList());
       Files.write(RELEASED.resolve("flags.txt"), lines(lab).distinct().sorted().toList());
+      Files.write(RELEASED.resolve("records.txt"), RecordNames.inUse(ArchitectureTest.MAIN));
     }
+  }
+
+  @Test
+  @DisplayName(
+      "Each released message and stored record has its name, its family and its components")
+  void records() throws IOException {
+    assertThat(renamed(Files.readAllLines(RELEASED.resolve("records.txt"))))
+        .as("members of the last release send these, and its folders hold them: keep the names")
+        .isEmpty();
+  }
+
+  @Test
+  @DisplayName("Messages and stored records are found, and each kind of renaming is noticed")
+  void renamingIsNoticed() {
+    List<String> kept = List.of(
+        "blueprint StandInReplica$Nomination:",
+        "fencing Fence$Stop of Fence: leader epoch",
+        "replication LogReplica$Epoch: number leader");
+    List<String> lost = List.of(
+        "blueprint Understudy$Nomination:",
+        "fencing Fence$Stop: leader epoch",
+        "replication LogReplica$Epoch: number master");
+    assertThat(RecordNames.inUse(ArchitectureTest.MAIN)).containsAll(kept);
+    assertThat(renamed(kept)).isEmpty();
+    assertThat(renamed(lost)).isEqualTo(lost);
+  }
+
+  private static List<String> renamed(List<String> released) {
+    List<String> today = RecordNames.lines(ArchitectureTest.MAIN.stream()).toList();
+    return released.stream()
+        .filter(old -> today.stream().noneMatch(line -> RecordNames.keeps(line, old)))
+        .toList();
   }
 
   @Test
