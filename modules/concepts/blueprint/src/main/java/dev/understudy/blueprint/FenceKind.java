@@ -1,15 +1,19 @@
 package dev.understudy.blueprint;
 
-/** What keeps a former leader from writing to the shared storage. */
+import dev.understudy.fencing.EpochFence;
+import dev.understudy.fencing.LeaseFence;
+import dev.understudy.fencing.StonithFence;
+
+/** Our three fences, which keep a former leader from writing to the shared storage. */
 public enum FenceKind {
   /** The node "power" reboots every member that does not answer a new leader. */
-  STONITH("power"),
+  STONITH(StonithFence.NODE),
 
   /** A leader needs a lease from the node "lock". */
-  LEASE("lock"),
+  LEASE(LeaseFence.NODE),
 
   /** The node "storage" refuses writes of an earlier epoch. */
-  EPOCH(Blueprint.STORAGE);
+  EPOCH(EpochFence.NODE);
 
   private final String node;
 

@@ -7,6 +7,7 @@ import dev.understudy.cluster.live.NodeSummary.Service;
 import dev.understudy.cluster.live.Notice;
 import dev.understudy.cluster.live.Reporter;
 import dev.understudy.cluster.trace.TraceEvent;
+import dev.understudy.fencing.Fence.Stop;
 import dev.understudy.fencing.LeaseMessage.Renew;
 import dev.understudy.fencing.StorageMessage.Write;
 import dev.understudy.fencing.internal.FenceNews;
@@ -57,6 +58,8 @@ sealed class FenceReporter implements Reporter {
               && inspected.field("expiry") instanceof Duration expiry
           ? ofLeaseServer(inspected, holder, expiry)
           : onDuty(inspected, new Duty(Service.LEASE_SERVER, "grants leases"));
+    } else if (inspected.handles(new Stop("", 0))) {
+      return onDuty(inspected, new Duty(Service.OTHER_FENCE, "stops old leaders"));
     }
     return Optional.empty();
   }

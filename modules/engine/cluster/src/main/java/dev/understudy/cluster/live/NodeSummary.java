@@ -61,7 +61,8 @@ public record NodeSummary(
     OPEN_STORAGE,
     FENCED_STORAGE,
     LEASE_SERVER,
-    POWER_SWITCH
+    POWER_SWITCH,
+    OTHER_FENCE
   }
 
   public String name() {
