@@ -126,6 +126,14 @@ class BlueprintScenarioTest {
   }
 
   private static final class Mute extends Node {
+    record State(String role) {}
+
+    /** Pictures show this, and a host does not ask for it. */
+    @Override
+    public State state() {
+      return new State("leader");
+    }
+
     @Override
     protected Handlers handlers() {
       return Handlers.of();

@@ -143,7 +143,8 @@ abstract class GuestContract {
     assertThat(cluster.state("athens", Inner.State.class).role()).isEqualTo("LEADER");
 
     inTurnOf(Inner.class, inner -> inner.shown = "PRE_CANDIDATE");
-    assertThat(heard(Outer.class)).containsExactly("leader", "pre-candidate");
+    assertThat(cluster.view().toString()).contains("pre-candidate");
+    assertThat(heard(Outer.class)).as("only views read the field").containsExactly("leader");
   }
 
   @Test

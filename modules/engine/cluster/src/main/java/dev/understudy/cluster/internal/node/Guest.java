@@ -22,8 +22,7 @@ public final class Guest {
   private final NodeCore node;
   private final Consumer<String> onRole;
   private GuestJournal journal; // null until it has a host
-  private String roleInField = ""; // at the end of the last turn
-  private boolean hasReported; // in this turn
+  private boolean hasReported;
 
   public Guest(String name, NodeCore node, Consumer<String> onRole) {
     this.name = name;
@@ -98,15 +97,8 @@ public final class Guest {
     return !isShared;
   }
 
-  /** Also reports a change of role that a view would show, and that the guest has not traced. */
   void endTurn() {
     node.hooks.endOfTurn();
-    String role = NodeReader.roleInField(node.verticle());
-    if (!hasReported && !role.equals(roleInField)) {
-      report(NodeReader.inWords(role), 0);
-    }
-    roleInField = role;
-    hasReported = false;
   }
 
   /** The trace gets a remark, because all its readers take a change of role for the member's. */
@@ -114,6 +106,11 @@ public final class Guest {
     node.trace(HostedRole.remark(role, epoch));
     hasReported = true;
     onRole.accept(role);
+  }
+
+  /** True once it has reported a role. Its host knows of no other. */
+  boolean hasReported() {
+    return hasReported;
   }
 
   OfGuest labelled(Object saved) {

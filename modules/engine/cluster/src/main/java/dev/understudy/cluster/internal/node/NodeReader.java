@@ -189,7 +189,7 @@ public final class NodeReader implements InspectedNode {
     Map<String, String> others = new LinkedHashMap<>();
     fields.forEach((name, value) -> others.put(name, ValueText.of(value)));
     if (node.guest() != null && node.life().hasStarted()) {
-      others.put(node.guest().name(), headlineOfGuest(node.guest().node()));
+      others.put(node.guest().name(), headlineOf(node.guest()));
     }
     return new NodeView(
         node.self(),
@@ -202,24 +202,17 @@ public final class NodeReader implements InspectedNode {
         hasEpoch ? "epoch" : "term");
   }
 
-  private static String headlineOfGuest(NodeCore guest) {
-    NodeView view = read(guest, NodeView.Status.UP);
-    return view.role().isEmpty()
-        ? guest.verticle().getClass().getSimpleName() + " has reported no role with traceRole"
-        : view.headline();
-  }
-
-  /** The field {@code role} of a node or else of its state, as text; "" if there is none. */
-  static String roleInField(Node node) {
-    Object role = Fields.get(node, ROLE); // first, because a state may copy a whole log
-    if (role == null) {
-      Record state = node.state();
-      role = state == null ? null : Fields.get(state, ROLE);
+  private static String headlineOf(Guest guest) {
+    NodeView view = read(guest.node(), NodeView.Status.UP);
+    if (guest.hasReported()) {
+      return view.headline();
     }
-    return role == null ? "" : role.toString();
+    return (view.role().isEmpty() ? "" : view.headline() + ", but ")
+        + guest.node().verticle().getClass().getSimpleName()
+        + " has reported no role with traceRole";
   }
 
-  static String inWords(String role) {
+  private static String inWords(String role) {
     return role.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
