@@ -1,6 +1,7 @@
 package dev.understudy.coach;
 
 import dev.understudy.chaos.Schedule;
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.OffloadTime;
 import dev.understudy.cluster.internal.ToleratedExceptions;
@@ -64,6 +65,7 @@ final class Search implements AutoCloseable {
   /** The same with secret seeds. */
   static Search open(Optional<RunName> replayed, Origin origin, List<Long> secretSeeds) {
     OPEN.set(new Search(replayed, origin, secretSeeds));
+    Examiner.OF_THREAD.set(new TrialExaminer(OPEN.get()));
     return OPEN.get();
   }
 
@@ -166,5 +168,6 @@ final class Search implements AutoCloseable {
   @Override
   public void close() {
     OPEN.remove();
+    Examiner.OF_THREAD.remove();
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs a story of a suite in virtual time, with several seeds. */
@@ -70,9 +71,14 @@ public final class Trial {
    * @throws TrialFailure for the first seed that breaks a promise
    */
   public static void underChaos(int many, Subject subject) {
+    underChaos(many, subject, seed -> Swarm.draw(subject, seed));
+  }
+
+  /** The same with other schedules. */
+  static void underChaos(int many, Subject subject, LongFunction<Schedule> schedules) {
     Search search = Search.current();
     Function<Long, Shrinkable> draw = seed -> {
-      Schedule whole = Search.judged(Swarm.draw(subject, seed));
+      Schedule whole = Search.judged(schedules.apply(seed));
       return new Shrinkable.OfChaos(subject, whole, whole, 0);
     };
     try (Lookahead<Long, Optional<Shrinkable.Broken>> ahead = new Lookahead<>(

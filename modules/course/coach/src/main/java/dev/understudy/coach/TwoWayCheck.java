@@ -203,7 +203,8 @@ public final class TwoWayCheck implements AutoCloseable {
         VerdictReport.failure(one.exercise(), test, test.failure().orElseThrow().text());
     Optional<Long> seed = test.failure().orElseThrow().seed();
     if (seed.isEmpty()) {
-      return Optional.of("its failure names no seed:\n" + text);
+      return Optional.of("its failure names no seed, so it cannot be replayed: run the test through"
+          + " Trial.withSeeds, or end a search of Chaos with assertKept()\n" + text);
     }
     List<String> expected =
         new ArrayList<>(List.of(test.moral(), "seed " + seed.get(), "--replay"));

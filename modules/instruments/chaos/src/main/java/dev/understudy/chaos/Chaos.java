@@ -1,19 +1,13 @@
 package dev.understudy.chaos;
 
-import dev.understudy.chaos.internal.Undecided;
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.chaos.store.StoreDemand;
 import dev.understudy.chaos.store.StoreLevel;
-import dev.understudy.checker.History;
-import dev.understudy.checker.Linearizability;
-import dev.understudy.checker.Verdict;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.Node;
-import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.internal.ToleratedExceptions;
-import dev.understudy.cluster.internal.Traces;
-import dev.understudy.storage.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,38 +37,53 @@ import java.util.stream.Stream;
  * that fails no run, such as an I/O error, is named in the {@link Findings#summary}.
  *
  * <p>A search that finds nothing is no proof. By default all faults begin and end within 1 s, which
- * a node with a longer timeout never notices: see {@link #during}. For a replicated key-value
- * store there is a much stronger search: {@link #linearizableStore(Supplier)}.
+ * a node with a longer timeout never notices: see {@link #during}. For a key-value store of equal
+ * nodes that needs only a majority, {@link #linearizableStore(Supplier)} is stronger.
+ *
+ * <p>A search that ends with {@link Findings#assertKept} can be a test of an exercise. The judge then
+ * adds its secret seeds, and gives a failure its replay line.
  */
 public final class Chaos {
   private static final int MOST_SEEDS = 100_000;
   private static final int MOST_REPETITIONS = 6;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final String KEY = "toy";
 
   /** Something that happens between one and {@code mostTimes} times in a run. */
   record Action(String words, int mostTimes, ObjIntConsumer<Cluster> perform) {}
 
-  /** A promise, and the code that throws if it is broken: at any time, or after the faults. */
-  record Check(String promise, boolean isAlways, Consumer<Cluster> verify) {}
+  /** What a promise is about, which decides when it is checked. */
+  enum Kind {
+    /** Safety, after every turn. */
+    ALWAYS,
+    /** Liveness, after the faults. */
+    EVENTUALLY,
+    /** Safety of the whole history, after the faults. */
+    HISTORY
+  }
+
+  /** A promise, and the code that throws if it is broken. */
+  record Check(String promise, Kind kind, Consumer<Cluster> verify) {}
 
   final Consumer<Cluster> setUp;
   final List<Class<? extends Fault>> kinds;
   final List<Action> actions;
-  final List<Check> checks;
+  private final List<Check> checks;
   final Duration length;
+  final boolean isSafetyOnly;
 
   private Chaos(
       Consumer<Cluster> setUp,
       List<Class<? extends Fault>> kinds,
       List<Action> actions,
       List<Check> checks,
-      Duration length) {
+      Duration length,
+      boolean isSafetyOnly) {
     this.setUp = setUp;
     this.kinds = kinds;
     this.actions = actions;
     this.checks = checks;
     this.length = length;
+    this.isSafetyOnly = isSafetyOnly;
   }
 
   /** A search among members with these names, so far without faults, actions and promises. */
@@ -82,9 +91,12 @@ public final class Chaos {
     return of(cluster -> cluster.start(factory, names));
   }
 
-  /** A search whose runs begin with this code, which starts the nodes in an empty cluster. */
+  /**
+   * A search whose runs begin with this code, which starts the members in an empty cluster, and
+   * {@linkplain Cluster#attach attaches} their helpers. Of all faults, only partitions hit a helper.
+   */
   public static Chaos of(Consumer<Cluster> setUp) {
-    return new Chaos(setUp, List.of(), List.of(), List.of(), Duration.ofSeconds(1));
+    return new Chaos(setUp, List.of(), List.of(), List.of(), Duration.ofSeconds(1), false);
   }
 
   /**
@@ -97,7 +109,7 @@ public final class Chaos {
     for (Class<? extends Fault> kind : more) {
       all.add(kind);
     }
-    return new Chaos(setUp, all, actions, checks, length);
+    return new Chaos(setUp, all, actions, checks, length, isSafetyOnly);
   }
 
   /**
@@ -124,14 +136,14 @@ public final class Chaos {
       throw new IllegalArgumentException(
           "a run cannot last " + span.toMillis() + " ms: give 1 ms to 30 minutes");
     }
-    return new Chaos(setUp, kinds, actions, checks, span);
+    return new Chaos(setUp, kinds, actions, checks, span, isSafetyOnly);
   }
 
   /** Adds a safety promise, which is checked after every turn of every node. It may only read. */
   public Chaos always(String promise, Predicate<Cluster> holds) {
     return with(new Check(
         promise,
-        true,
+        Kind.ALWAYS,
         cluster -> InvariantBroken.unless(
             holds.test(cluster),
             promise,
@@ -142,7 +154,7 @@ public final class Chaos {
   public Chaos eventually(String promise, Predicate<Cluster> holds) {
     return with(new Check(
         promise,
-        false,
+        Kind.EVENTUALLY,
         cluster -> InvariantBroken.unless(
             cluster.waitFor(() -> holds.test(cluster), PATIENCE),
             promise,
@@ -151,43 +163,86 @@ public final class Chaos {
 
   /**
    * Adds the clients alice and bob, who put and get the key "toy", and two promises: a last read
-   * after the faults is answered, and what the clients saw is linearizable. These clients follow the
-   * leader and the faults fall at random, so most mistakes of a replicated store pass: to test one,
-   * use {@link #linearizableStore(Supplier)}.
+   * after the faults is answered, and what the clients saw is linearizable.
+   *
+   * <p>These two leave a member that does not serve them. So in half of the runs each member also
+   * has a reader that stays with it, and reads when another client's write has been acknowledged. If
+   * the faults include partitions or isolation, one member of such a run is cut off from all other
+   * nodes, but not from its reader.
+   *
+   * <p>If the set-up has joined alice and bob, as in {@code join("alice", new Client("router"))},
+   * only the members that they ask get a reader.
    */
   public Chaos keyValueClients() {
-    List<String> clients = List.of("alice", "bob");
     Chaos chaos = new Chaos(
-        setUp.andThen(cluster -> clients.forEach(cluster::client)), kinds, actions, checks, length);
-    for (String name : clients) {
+        setUp.andThen(cluster -> KeyValueClients.NAMES.forEach(cluster::client)),
+        kinds,
+        actions,
+        checks,
+        length,
+        isSafetyOnly);
+    String key = KeyValueClients.KEY;
+    for (String name : KeyValueClients.NAMES) {
       chaos = chaos
-          .action(name + " puts v%d", (cluster, n) -> cluster.client(name).put(KEY, "v" + n))
-          .action(name + " reads", (cluster, n) -> cluster.client(name).get(KEY));
+          .action(name + " puts v%d", (cluster, n) -> cluster.client(name).put(key, "v" + n))
+          .action(name + " reads", (cluster, n) -> cluster.client(name).get(key));
     }
-    String answers = "the store answers after the faults";
-    String linearizable = "what clients see is linearizable";
     return chaos
-        .with(new Check(answers, false, cluster -> {
-          Outcome<String> read = cluster.await(cluster.client("alice").get(KEY));
-          InvariantBroken.unless(read.isOk(), answers, "alice's last read gives " + read);
-        }))
-        .with(new Check(linearizable, false, cluster -> {
-          History<Command, String> history = History.of(cluster.trace());
-          Verdict verdict = history.operations().isEmpty() // it must have alice's last read
-              ? new Verdict.Unknown("the trace has no calls: " + Traces.ADVICE)
-              : Linearizability.check(history);
-          Undecided.requireLinearizable(verdict, linearizable);
-        }));
+        .with(new Check(KeyValueClients.ANSWERS, Kind.EVENTUALLY, KeyValueClients::requireAnswer))
+        .with(new Check(
+            KeyValueClients.LINEARIZABLE, Kind.HISTORY, KeyValueClients::requireLinearizable));
+  }
+
+  /**
+   * Leaves out the liveness promises, for a design that faults may stop for good: those of {@link
+   * #eventually}, and that the store answers after the faults. Silence is always safe, so with
+   * {@link #keyValueClients} the store must still answer in one more run, which has no faults.
+   */
+  public Chaos safetyOnly() {
+    return new Chaos(setUp, kinds, actions, checks, length, true);
   }
 
   /** Plays the seeds from 1 to {@code seeds}, at most 100,000. The same seeds give the same runs. */
   public Findings search(int seeds) {
+    checkSeeds(seeds);
+    return Findings.examinable(() -> play(seeds), examiner -> playBefore(examiner, seeds));
+  }
+
+  /** The promises that its runs check. */
+  List<Check> checks() {
+    return checks.stream()
+        .filter(check -> !isSafetyOnly || check.kind() != Kind.EVENTUALLY)
+        .toList();
+  }
+
+  boolean hasKeyValueClients() {
+    return checks.stream().anyMatch(check -> check.kind() == Kind.HISTORY);
+  }
+
+  /** The search that a silent store does not pass, if it would pass this one. */
+  private Optional<Chaos> control() {
+    return isSafetyOnly && hasKeyValueClients()
+        ? Optional.of(of(setUp).keyValueClients())
+        : Optional.empty();
+  }
+
+  private Findings play(int seeds) {
     ChaosSubject subject = ToleratedExceptions.ignoredIn(() -> new ChaosSubject(this));
-    return new ToleratedExceptions().during(() -> playSchedules(seeds, subject));
+    return control()
+        .map(calm -> calm.play(1))
+        .filter(calm -> calm.failures() > 0)
+        .orElseGet(() -> new ToleratedExceptions().during(() -> playSchedules(seeds, subject)));
+  }
+
+  private void playBefore(Examiner examiner, int seeds) {
+    examiner.playStory(1, setUp); // so that a node that does not start fails a run with a name
+    control().ifPresent(calm -> calm.playBefore(examiner, 1));
+    ChaosSubject subject = ToleratedExceptions.ignoredIn(() -> new ChaosSubject(this));
+    examiner.playSchedules(seeds, subject, subject::draw);
   }
 
   private Findings playSchedules(int seeds, ChaosSubject subject) {
-    List<Failed> failed = play(seeds, seed -> {
+    List<Failed> failed = failedOf(seeds, seed -> {
       Schedule schedule = subject.draw(seed);
       return ChaosRun.of(subject, schedule)
           .violation()
@@ -195,7 +250,7 @@ public final class Chaos {
     });
     return new Findings(
         seeds,
-        checks.stream().map(Check::promise).toList(),
+        checks().stream().map(Check::promise).toList(),
         subject.bounds(),
         violations(failed),
         () -> subject.shrink(smallest(failed)));
@@ -208,11 +263,16 @@ public final class Chaos {
    * @param story gets an empty cluster, and returns whether the promise was kept
    */
   public static Findings seeds(int seeds, String promise, Predicate<Cluster> story) {
-    return new ToleratedExceptions().during(() -> playStories(seeds, promise, story));
+    checkSeeds(seeds);
+    return Findings.examinable(
+        () -> new ToleratedExceptions().during(() -> playStories(seeds, promise, story)),
+        examiner -> examiner.playStory(
+            seeds,
+            cluster -> InvariantBroken.unless(story.test(cluster), promise, "it does not hold")));
   }
 
   private static Findings playStories(int seeds, String promise, Predicate<Cluster> story) {
-    List<Failed> failed = play(
+    List<Failed> failed = failedOf(
         seeds,
         seed -> BrokenRun.ofStory(seed, promise, story)
             .map(run -> new Failed(seed, run.violation(), run.trace().events().size())));
@@ -284,8 +344,7 @@ public final class Chaos {
     }
   }
 
-  private static List<Failed> play(int seeds, LongFunction<Optional<Failed>> run) {
-    checkSeeds(seeds);
+  private static List<Failed> failedOf(int seeds, LongFunction<Optional<Failed>> run) {
     return LongStream.rangeClosed(1, seeds)
         .mapToObj(run)
         .flatMap(Optional::stream)
@@ -293,13 +352,13 @@ public final class Chaos {
   }
 
   private Chaos with(Action action) {
-    return new Chaos(
-        setUp, kinds, Stream.concat(actions.stream(), Stream.of(action)).toList(), checks, length);
+    List<Action> all = Stream.concat(actions.stream(), Stream.of(action)).toList();
+    return new Chaos(setUp, kinds, all, checks, length, isSafetyOnly);
   }
 
   private Chaos with(Check check) {
-    return new Chaos(
-        setUp, kinds, actions, Stream.concat(checks.stream(), Stream.of(check)).toList(), length);
+    List<Check> all = Stream.concat(checks.stream(), Stream.of(check)).toList();
+    return new Chaos(setUp, kinds, actions, all, length, isSafetyOnly);
   }
 
   @Override

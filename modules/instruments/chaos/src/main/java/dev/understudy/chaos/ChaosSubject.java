@@ -1,5 +1,7 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.Chaos.Kind;
+import dev.understudy.chaos.StaleReadProbes.Probe;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -7,6 +9,7 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A {@link Chaos} as a subject. Its schedules are shorter than those of {@link Swarm}, and have no
@@ -23,6 +26,7 @@ final class ChaosSubject implements Subject {
   private final Chaos chaos;
   private final List<String> members;
   private final List<String> bystanders;
+  private final List<String> servers; // the members that get a reader of their own
   private final Duration ready;
 
   /** Sets one cluster up, to learn who takes part. */
@@ -34,6 +38,7 @@ final class ChaosSubject implements Subject {
       bystanders = cluster.trace().lanes().stream()
           .filter(name -> !members.contains(name))
           .toList();
+      servers = chaos.hasKeyValueClients() ? StaleReadProbes.serversOf(cluster) : List.of();
       ready = cluster.now();
     }
     if (members.isEmpty()) {
@@ -61,7 +66,27 @@ final class ChaosSubject implements Subject {
       Duration lasting = Duration.ofMillis(1 + random.nextLong(1 + longest.toMillis()));
       steps.add(new Step.Break(moment(random, steps), draw.of(kind), lasting));
     }
+    if (servers.size() > 1 && seed % 2 == 0) {
+      aimAtStaleReads(random, steps);
+    }
     return new Schedule(name(), seed, members, ready.plus(chaos.length), List.of(), steps);
+  }
+
+  /**
+   * The cut takes the place of the last fault, so that a run has no more faults than others. The
+   * writer mostly avoids the member that is cut off, whose reads might wait behind an open write.
+   */
+  private void aimAtStaleReads(RandomStream random, List<Step> steps) {
+    String avoided = "";
+    if (chaos.kinds.contains(Fault.Partition.class) || chaos.kinds.contains(Fault.Isolate.class)) {
+      String lonely = random.pick(servers);
+      List<String> all = Stream.concat(members.stream(), bystanders.stream()).toList();
+      steps.removeLast();
+      steps.add(StaleReadProbes.drawCut(random, lonely, all, ready, chaos.length));
+      avoided = random.nextInt(3) == 0 ? "" : lonely;
+    }
+    Duration end = ready.plus(chaos.length);
+    steps.addAll(StaleReadProbes.draw(random, servers, avoided, steps, ready, end));
   }
 
   /** Half of the steps follow another one closely, while its messages are still in flight. */
@@ -111,8 +136,9 @@ final class ChaosSubject implements Subject {
           broken,
           cluster.trace(),
           cluster.view(),
-          chaos.checks.stream()
-              .noneMatch(check -> !check.isAlways() && check.promise().equals(broken.promise())));
+          chaos.checks().stream()
+              .noneMatch(check ->
+                  check.kind() != Kind.ALWAYS && check.promise().equals(broken.promise())));
     }
   }
 
@@ -131,17 +157,22 @@ final class ChaosSubject implements Subject {
   public Play start(Cluster cluster, List<String> nodes, Sometimes sometimes) {
     cluster.keep(Keep.EVENTS); // a promise may read the trace
     chaos.setUp.accept(cluster);
+    List<Chaos.Check> checks = chaos.checks();
+    StaleReadProbes probes = new StaleReadProbes(cluster, servers);
     Play play = new Play() {
       @Override
       public void act(Record act) {
-        Numbered numbered = (Numbered) act;
-        chaos.actions.get(numbered.action()).perform().accept(cluster, numbered.number());
+        if (act instanceof Numbered(int action, int number)) {
+          chaos.actions.get(action).perform().accept(cluster, number);
+        } else {
+          probes.perform((Probe) act);
+        }
       }
 
       @Override
       public void check() {
-        chaos.checks.stream()
-            .filter(Chaos.Check::isAlways)
+        checks.stream()
+            .filter(check -> check.kind() == Kind.ALWAYS)
             .forEach(check -> check.verify().accept(cluster));
       }
 
@@ -149,7 +180,10 @@ final class ChaosSubject implements Subject {
       public void judge(List<String> core) {
         cluster.heal();
         cluster.runFor(CALM);
-        chaos.checks.forEach(check -> check.verify().accept(cluster));
+        if (chaos.isSafetyOnly && chaos.hasKeyValueClients()) {
+          KeyValueClients.readLast(cluster);
+        }
+        checks.forEach(check -> check.verify().accept(cluster));
       }
     };
     cluster.afterEachTurn(play::check);
@@ -188,12 +222,9 @@ final class ChaosSubject implements Subject {
 
   @Override
   public String words(Record act) {
-    Numbered numbered = (Numbered) act;
-    return chaos
-        .actions
-        .get(numbered.action())
-        .words()
-        .replace("%d", String.valueOf(numbered.number()));
+    return act instanceof Numbered(int action, int number)
+        ? chaos.actions.get(action).words().replace("%d", String.valueOf(number))
+        : Subject.super.words(act);
   }
 
   @Override

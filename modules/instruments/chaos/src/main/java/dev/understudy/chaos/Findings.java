@@ -1,5 +1,6 @@
 package dev.understudy.chaos;
 
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Trace;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -19,13 +21,17 @@ import java.util.function.UnaryOperator;
  * diagram and nodes of one of them. That run is shrunk when it is first needed.
  */
 public final class Findings implements Rendered {
-  private final int runs;
-  private final List<String> promises;
-  private final List<String> bounds;
-  private final List<Violation> violations;
-  private final List<String> passedOver =
-      ToleratedExceptions.ofSearch().map(ToleratedExceptions::sentences).orElse(List.of());
-  private final Supplier<BrokenRun> shrinker;
+  private record Played(
+      int runs,
+      List<String> promises,
+      List<String> bounds,
+      List<Violation> violations,
+      List<String> passedOver,
+      Supplier<BrokenRun> shrinker) {}
+
+  private Played played; // under an examiner, null until it is needed
+  private Supplier<Findings> unplayed;
+  private Runnable examination; // null without an examiner
   private List<String> untested = List.of(); // why runs without a failure prove nothing
   private Supplier<String> events; // null unless the search tells them in words
   private BrokenRun shrunk; // null until it is needed
@@ -39,11 +45,25 @@ public final class Findings implements Rendered {
       List<String> bounds,
       List<Violation> violations,
       Supplier<BrokenRun> shrinker) {
-    this.runs = runs;
-    this.promises = promises;
-    this.bounds = bounds;
-    this.violations = violations;
-    this.shrinker = shrinker;
+    List<String> passedOver =
+        ToleratedExceptions.ofSearch().map(ToleratedExceptions::sentences).orElse(List.of());
+    played = new Played(runs, promises, bounds, violations, passedOver, shrinker);
+  }
+
+  private Findings(Supplier<Findings> unplayed, Runnable examination) {
+    this.unplayed = unplayed;
+    this.examination = examination;
+  }
+
+  /**
+   * Plays a search, unless it is a test of an exercise. There {@link #assertKept} leaves the runs to
+   * the examiner, and the search plays its own only for a test that asks something else.
+   */
+  static Findings examinable(Supplier<Findings> search, Consumer<Examiner> examination) {
+    Examiner examiner = Examiner.OF_THREAD.get();
+    return examiner != null && examiner.isFree()
+        ? new Findings(search, () -> examination.accept(examiner))
+        : search.get();
   }
 
   /**
@@ -94,17 +114,17 @@ public final class Findings implements Rendered {
 
   /** The number of seeds that were played. */
   public int runs() {
-    return runs;
+    return played().runs();
   }
 
   /** The number of runs that broke a promise, or that the checker could not judge. */
   public int failures() {
-    return violations.size();
+    return violations().size();
   }
 
   /** How many of the {@link #failures} broke no promise, but could not be judged by the checker. */
   public int undecided() {
-    return (int) violations.stream().filter(Undecided::is).count();
+    return (int) violations().stream().filter(Undecided::is).count();
   }
 
   /**
@@ -112,28 +132,29 @@ public final class Findings implements Rendered {
    * also names each exception that failed no run, with its line.
    */
   public String summary() {
-    List<String> lines = new ArrayList<>(violations.isEmpty() ? List.of(kept()) : broken());
-    lines.addAll(passedOver);
-    if (violations.isEmpty()) {
-      lines.addAll(bounds);
+    List<String> lines = new ArrayList<>(violations().isEmpty() ? List.of(kept()) : broken());
+    lines.addAll(played().passedOver());
+    if (violations().isEmpty()) {
+      lines.addAll(played().bounds());
     }
     return String.join("\n", lines);
   }
 
   private String kept() {
+    List<String> promises = played().promises();
     if (!untested.isEmpty()) {
-      return "The verdict on " + runs + " runs is unknown: " + String.join("; ", untested) + ".";
+      return "The verdict on " + runs() + " runs is unknown: " + String.join("; ", untested) + ".";
     }
-    if (promises.isEmpty() && !passedOver.isEmpty()) {
-      return "All " + runs + " runs passed, but not without exceptions.";
+    if (promises.isEmpty() && !played().passedOver().isEmpty()) {
+      return "All " + runs() + " runs passed, but not without exceptions.";
     }
-    return "All " + runs + " runs kept the " + (promises.size() > 1 ? "promises: " : "promise: ")
+    return "All " + runs() + " runs kept the " + (promises.size() > 1 ? "promises: " : "promise: ")
         + (promises.isEmpty() ? Violation.NO_EXCEPTION : String.join("; ", promises)) + ".";
   }
 
   private List<String> broken() {
     Map<String, Integer> counts = new LinkedHashMap<>();
-    violations.forEach(broken -> counts.merge(broken.promise(), 1, Integer::sum));
+    violations().forEach(broken -> counts.merge(broken.promise(), 1, Integer::sum));
     return counts.entrySet().stream()
         .map(count -> sentence(count.getKey(), count.getValue()))
         .toList();
@@ -141,22 +162,22 @@ public final class Findings implements Rendered {
 
   private String sentence(String promise, int failed) {
     return Undecided.isPromise(promise)
-        ? "The verdict on " + failed + " of " + runs + " runs is unknown: the checker gave up."
-        : failed + " of " + runs + " runs broke the promise: " + promise + ".";
+        ? "The verdict on " + failed + " of " + runs() + " runs is unknown: the checker gave up."
+        : failed + " of " + runs() + " runs broke the promise: " + promise + ".";
   }
 
   /** The {@link #summary} and the steps of the shrunk run, without pictures. */
   public String report() {
-    return violations.isEmpty() || events == null ? steps() : steps() + "\n\n" + events.get();
+    return violations().isEmpty() || events == null ? steps() : steps() + "\n\n" + events.get();
   }
 
   private String steps() {
-    return violations.isEmpty() ? summary() : summary() + "\n" + shrunk().text();
+    return violations().isEmpty() ? summary() : summary() + "\n" + shrunk().text();
   }
 
   /** The trace of the shrunk run; it has no events if no run failed. */
   public Trace trace() {
-    return violations.isEmpty() ? new Trace(0, List.of(), 0) : shrunk().trace();
+    return violations().isEmpty() ? new Trace(0, List.of(), 0) : shrunk().trace();
   }
 
   /** Chooses the arrow as {@link SpaceTimeDiagram#highlight} does, and returns these findings. */
@@ -173,7 +194,7 @@ public final class Findings implements Rendered {
 
   /** The diagram of the shrunk run alone; it is empty if no run failed. */
   public SpaceTimeDiagram diagram() {
-    return violations.isEmpty()
+    return violations().isEmpty()
         ? Display.diagram(trace())
         : drawing.apply(highlighting.apply(shrunk().diagram()));
   }
@@ -189,28 +210,41 @@ public final class Findings implements Rendered {
    * with the reason if the verdict is unknown.
    */
   public void assertKept() {
-    if (!violations.isEmpty() || !untested.isEmpty()) {
+    if (examination != null) {
+      examination.run();
+    } else if (!violations().isEmpty() || !untested.isEmpty()) {
       throw new AssertionError(text());
     }
   }
 
+  private Played played() {
+    if (played == null) {
+      played = unplayed.get().played();
+    }
+    return played;
+  }
+
+  private List<Violation> violations() {
+    return played().violations();
+  }
+
   private BrokenRun shrunk() {
     if (shrunk == null) {
-      shrunk = ToleratedExceptions.ignoredIn(shrinker);
+      shrunk = ToleratedExceptions.ignoredIn(played().shrinker());
     }
     return shrunk;
   }
 
   /** True for a broken run of plain verticles, which has requests to show, but no state of nodes. */
   private boolean isOfSockets() {
-    return !violations.isEmpty() && shrunk().end().nodes().isEmpty();
+    return !violations().isEmpty() && shrunk().end().nodes().isEmpty();
   }
 
   private Rendered rendered() {
     if (isOfSockets()) {
       return Display.all(steps(), diagram());
     }
-    return violations.isEmpty()
+    return violations().isEmpty()
         ? Display.all(summary())
         : Display.all(
             report(),

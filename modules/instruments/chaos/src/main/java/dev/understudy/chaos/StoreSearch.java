@@ -2,6 +2,7 @@ package dev.understudy.chaos;
 
 import dev.understudy.chaos.StorylineRun.Broken;
 import dev.understudy.chaos.internal.Evidence;
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.chaos.store.StoreLevel;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
@@ -10,7 +11,6 @@ import dev.understudy.cluster.internal.ToleratedExceptions;
 import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.sim.SimulationFailure;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,25 +26,31 @@ final class StoreSearch {
   private static final String OF_REGISTERS =
       "The store rejects an append, so the clients only put and got, and ignored the result of a put.";
 
+  /** So many runs of a level with these members. */
+  private record Part(StoreLevel level, List<String> names, int runs) {}
+
   private final Supplier<? extends Node> factory;
   private final UnaryOperator<Storyline<?>> addDemand;
+  private final List<Part> parts;
   private final boolean hasRegisters;
-  private final List<StorylineRun<?>> runs = new ArrayList<>();
 
   private StoreSearch(
-      Supplier<? extends Node> factory, UnaryOperator<Storyline<?>> addDemand, List<String> names) {
+      Supplier<? extends Node> factory,
+      UnaryOperator<Storyline<?>> addDemand,
+      List<String> names,
+      List<Part> parts) {
     this.factory = factory;
     this.addDemand = addDemand;
+    this.parts = parts;
     hasRegisters = ToleratedExceptions.ignoredIn(() -> rejectsAppend(factory, names));
   }
 
   static Findings ofAllLevels(
       Supplier<? extends Node> factory, UnaryOperator<Storyline<?>> addDemand) {
-    StoreSearch search = new StoreSearch(factory, addDemand, StoreLevel.FAILOVER.names());
-    for (StoreLevel level : EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES)) {
-      search.draw(level, level.names(), level.runs());
-    }
-    return new ToleratedExceptions().during(search::play);
+    List<Part> parts = EnumSet.range(StoreLevel.ONE_NODE, StoreLevel.FIVE_NODES).stream()
+        .map(level -> new Part(level, level.names(), level.runs()))
+        .toList();
+    return new StoreSearch(factory, addDemand, StoreLevel.FAILOVER.names(), parts).findings();
   }
 
   static Findings of(
@@ -52,9 +58,8 @@ final class StoreSearch {
       UnaryOperator<Storyline<?>> addDemand,
       int runs,
       List<String> names) {
-    StoreSearch search = new StoreSearch(factory, addDemand, names);
-    search.draw(StoreLevel.CLOCKS, names, runs);
-    return new ToleratedExceptions().during(search::play);
+    List<Part> parts = List.of(new Part(StoreLevel.CLOCKS, names, runs));
+    return new StoreSearch(factory, addDemand, names, parts).findings();
   }
 
   private static boolean rejectsAppend(Supplier<? extends Node> factory, List<String> names) {
@@ -66,23 +71,35 @@ final class StoreSearch {
     }
   }
 
-  private void draw(StoreLevel level, List<String> names, int count) {
-    Storyline<?> storyline =
-        hasRegisters ? level.storylineOfRegisters(factory, names) : level.storyline(factory, names);
-    for (int number = 0; number < count; number++) {
-      runs.add(StorylineRun.draw(addDemand.apply(storyline), SEED, number));
-    }
+  private Findings findings() {
+    return Findings.examinable(
+        () -> new ToleratedExceptions().during(this::play), this::playBefore);
+  }
+
+  private Storyline<?> storyline(Part part) {
+    return addDemand.apply(
+        hasRegisters
+            ? part.level().storylineOfRegisters(factory, part.names())
+            : part.level().storyline(factory, part.names()));
+  }
+
+  private void playBefore(Examiner examiner) {
+    parts.forEach(part -> examiner.playStoryline(storyline(part), part.runs()));
   }
 
   private Findings play() {
     List<String> bounds = hasRegisters ? List.of(BOUNDS, OF_REGISTERS) : List.of(BOUNDS);
     int played = 0;
-    for (StorylineRun<?> run : runs) {
-      played++;
-      Optional<Violation> found = run.play(Keep.NOTHING).map(Broken::violation);
-      if (found.isPresent()) {
-        return new Findings(
-            played, PROMISES, bounds, List.of(found.get()), () -> shrink(run, found.get()));
+    for (Part part : parts) {
+      Storyline<?> storyline = storyline(part);
+      for (int number = 0; number < part.runs(); number++) {
+        StorylineRun<?> run = StorylineRun.draw(storyline, SEED, number);
+        played++;
+        Optional<Violation> found = run.play(Keep.NOTHING).map(Broken::violation);
+        if (found.isPresent()) {
+          return new Findings(
+              played, PROMISES, bounds, List.of(found.get()), () -> shrink(run, found.get()));
+        }
       }
     }
     return new Findings(played, PROMISES, bounds, List.of(), () -> null);
