@@ -42,9 +42,12 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
 
   // Faults of nodes
 
-  /** Crashes a node. It loses its memory, and data that it had not flushed may be lost. */
+  /**
+   * Crashes a node. It loses its memory, and data that it had not flushed may be lost. It has no
+   * effect on a node that has crashed already.
+   */
   public void crash(String name) {
-    core.faults.crash(name);
+    core.faults.begin(new Fault.Crash(name, null));
   }
 
   /**
@@ -76,12 +79,12 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
     core.faults.loseDisk(name);
   }
 
-  /** Pauses a node until it is resumed. The node does not notice. */
+  /** Pauses a node until it is resumed. The node does not notice. It has no effect on a crashed node. */
   public void pause(String name) {
     core.faults.pause(name);
   }
 
-  /** Pauses a node for this long. */
+  /** Pauses a node for this long. It has no effect on a crashed node. */
   public void pause(String name, Duration duration) {
     core.faults.pause(name, duration);
   }
@@ -91,9 +94,9 @@ public abstract sealed class BreakableCluster extends ReadableCluster permits Cl
     core.faults.resume(name);
   }
 
-  /** Makes a node take this long for each event; zero restores full speed. */
+  /** Makes a node take this long for each event; zero restores full speed. A crashed node is left as it is. */
   public void slow(String name, Duration perEvent) {
-    core.members.running(name);
+    core.members.get(name);
     core.faults.set("slow " + name, !perEvent.isZero(), () -> new Fault.Slow(name, perEvent));
   }
 

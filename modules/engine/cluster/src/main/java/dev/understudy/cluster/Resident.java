@@ -5,9 +5,10 @@ import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 
 /**
- * A client inside the node that it asks, so requests and answers do not travel. Like any other
+ * A client inside the node that it asks, so its requests do not travel. Like any other
  * client it gets an answer only when the change is durable and as far replicated as the protocol
- * promises. Its requests share the turns and flushes of the node.
+ * promises. Its requests share the turns and flushes of the node. Another member may answer too, by
+ * a message to the request's {@code client()}.
  *
  * <p>It may have many operations under way. It sends each of them once: if its node is not the
  * leader, they fail. An operation without an answer ends after {@link Client#DEADLINE}, or at the

@@ -361,9 +361,23 @@ abstract class NodeContract {
     assertThatThrownBy(() -> cluster.start(Probe::new, " ")).hasMessageContaining("blank");
     cluster.crash("prober");
     assertThatThrownBy(() -> cluster.restart("prober")).hasMessageContaining("not a member");
+    assertThatThrownBy(() -> cluster.pause("sparta")).hasMessageContaining("no 'sparta' here");
+  }
+
+  @Test
+  @DisplayName("A crash, pause or slowness of a node that is down has no effect, now or later")
+  void faultOfCrashedNode() {
     cluster.crash("athens");
-    assertThatThrownBy(() -> cluster.crash("athens")).hasMessageContaining("restart it first");
-    assertThatThrownBy(() -> cluster.pause("athens")).hasMessageContaining("restart it first");
+    cluster.crash("athens");
+    cluster.pause("athens");
+    cluster.pause("athens", Duration.ofHours(1));
+    cluster.slow("athens", Duration.ofHours(1));
+    assertThat(cluster.trace().events())
+        .filteredOn(FaultBegan.class::isInstance)
+        .hasSize(1);
+
+    cluster.restart("athens");
+    assertThat(answers("athens")).isTrue();
   }
 
   @Test

@@ -163,15 +163,6 @@ public final class Faults {
     world.afterDetached(down, () -> end(crash));
   }
 
-  /** Crashes a node that has not crashed. */
-  public void crash(String name) {
-    if (members.get(name).hasCrashed()) {
-      throw new IllegalStateException("'" + name + "' has crashed already: restart it first."
-          + " The outlet of a power switch is powerOff(name), which works in any state");
-    }
-    begin(new Fault.Crash(name, null));
-  }
-
   /** Takes a node's power away until {@link #restart}. A second call changes nothing. */
   public void powerOff(String name) {
     PowerOutlet.serve(powerSwitch -> world.change(() -> {
@@ -228,9 +219,8 @@ public final class Faults {
     return faults;
   }
 
-  /** Pauses a node unless it is paused, and returns the number of the pause in effect. */
+  /** Pauses a node unless it is paused, and returns the number of the pause in effect, or 0. */
   public long pause(String node) {
-    members.running(node);
     List<Long> pauses = pausesOf(node);
     return pauses.isEmpty() ? begin(new Fault.Pause(node)) : pauses.get(0);
   }

@@ -93,15 +93,6 @@ public final class Members {
     }
   }
 
-  /** Like {@link #get}, but throws if it has crashed. */
-  public Member running(String name) {
-    Member member = get(name);
-    if (member.hasCrashed()) {
-      throw new IllegalStateException("'" + name + "' has crashed: restart it first");
-    }
-    return member;
-  }
-
   /** Like {@link #get}, but throws unless it has crashed. */
   public Member crashed(String name) {
     Member member = get(name);
@@ -147,13 +138,14 @@ public final class Members {
 
   /** Traces a lost message. A local world takes every absent receiver for a crashed one. */
   void onDropped(Envelope envelope, String reason) {
+    String to = world.receiverOf(envelope.to());
     boolean isLocal = !world.isSimulated() && world.placement().isEmpty();
-    boolean isEarly = isLocal && DropReason.CRASHED.is(reason) && isYetToStart(envelope.to());
+    boolean isEarly = isLocal && DropReason.CRASHED.is(reason) && isYetToStart(to);
     recorder.add(new TraceEvent.Dropped(
         world.nowNanos(),
         envelope.id(),
         envelope.from(),
-        envelope.to(),
+        to,
         envelope.message(),
         isEarly ? DropReason.NOT_STARTED.text() : reason));
   }

@@ -29,7 +29,7 @@ public final class HeldMessages {
     if (!isActive) {
       return false;
     }
-    String to = Envelope.nodeOf(envelope.to());
+    String to = Envelope.nodeOf(sender.world().receiverOf(envelope.to()));
     return !to.equals(sender.name())
         && !sender.world().network().isCut(sender.name(), to)
         && sender.host.life().unlessKilled(() -> addIfHeld(envelope));

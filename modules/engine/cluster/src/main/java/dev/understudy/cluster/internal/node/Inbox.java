@@ -5,7 +5,7 @@ import dev.understudy.cluster.SessionMessage;
 import dev.understudy.cluster.fault.Fault.Point;
 import dev.understudy.cluster.trace.TraceEvent;
 
-/** Passes the messages that reach a node to its handlers, its guest or its open questions. */
+/** Passes the messages that reach a node to its handlers, its guest, its open questions or its resident. */
 final class Inbox {
   private final IncarnationRuntime runtime;
   private final Dispatcher dispatcher;
@@ -27,6 +27,10 @@ final class Inbox {
 
   private void handle(Envelope envelope) {
     runtime.pass(Point.BEFORE_HANDLING);
+    if (runtime.resident().isNamesake(envelope.to())) {
+      passToResident(envelope);
+      return;
+    }
     if (envelope.message() instanceof SessionMessage.Stamp stamp && !dispatcher.handles(stamp)) {
       runtime
           .lastRequest
@@ -60,6 +64,20 @@ final class Inbox {
       // An answer for which the node does not wait, or no longer, is handled like any other
       // message.
       dispatcher.dispatch(envelope.from(), envelope.id(), message);
+    }
+    runtime.pass(Point.AFTER_HANDLING);
+  }
+
+  /** Each start numbers its requests from 1, so an answer to an earlier one must not count. */
+  private void passToResident(Envelope envelope) {
+    if (runtime.isTraced()) {
+      runtime
+          .recorder()
+          .delivered(
+              runtime.at(), envelope.id(), envelope.from(), runtime.name(), envelope.message());
+    }
+    if (runtime.resident().isCalled(envelope.to())) {
+      runtime.resident().hear(runtime.safeguards.receives(envelope));
     }
     runtime.pass(Point.AFTER_HANDLING);
   }

@@ -38,7 +38,7 @@ public final class IncarnationRuntime {
     this.host = host;
     this.setting = setting;
     session = world().newSession(name());
-    resident = new ResidentClient(host, session + "#" + setting.identity().incarnation());
+    resident = new ResidentClient(host, session, setting.identity().incarnation());
     outbox = new Outbox(this, host.life(), setting.ids());
     safeguards =
         new Safeguards(name(), setting.monitors().limit(), warnings(), world(), outbox::envelopes);

@@ -41,6 +41,9 @@ public interface NodeWorld extends WatchedWorld {
     return node;
   }
 
+  /** The receiver of a message to this name, as the trace shows it: a resident's is its node. */
+  String receiverOf(String name);
+
   /** Throws an {@link IllegalArgumentException} if processes could not carry such messages. */
   default void expect(String node, Class<?> type, boolean isForMembersOnly) {
     MessageTypes.check(type);

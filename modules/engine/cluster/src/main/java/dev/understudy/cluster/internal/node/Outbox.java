@@ -123,9 +123,10 @@ public final class Outbox {
       }
       runtime.pass(Point.BEFORE_SEND);
       if (runtime.isTraced()) {
+        String to = runtime.world().receiverOf(envelope.to());
         runtime
             .recorder()
-            .sent(runtime.at(), envelope.id(), envelope.from(), envelope.to(), envelope.message());
+            .sent(runtime.at(), envelope.id(), envelope.from(), to, envelope.message());
       }
       runtime.transmit(envelope);
       runtime.pass(Point.AFTER_SEND);

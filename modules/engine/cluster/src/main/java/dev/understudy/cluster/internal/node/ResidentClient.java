@@ -16,10 +16,13 @@ import dev.understudy.storage.Command;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.Map;
 
 /** Does the work of a {@link Resident} for one incarnation of its node. */
 public final class ResidentClient {
   private record Asked(long number, Command command, Promise<Outcome<String>> promise) {}
+
+  private static final char INCARNATION = '#';
 
   private final NodeCore node;
   private final String name;
@@ -27,10 +30,25 @@ public final class ResidentClient {
   private long sequence; // volatile: the next incarnation's resident has another name
   private long overdue; // volatile: asked up to here before the deadline was set; 0 if none is set
 
-  /** Creates a client with this name, by which members identify its operations. */
-  ResidentClient(NodeCore node, String name) {
+  /** Creates the client of this start of a node. Members identify its operations by its name. */
+  ResidentClient(NodeCore node, String session, int incarnation) {
     this.node = node;
-    this.name = name;
+    name = session + INCARNATION + incarnation;
+  }
+
+  /** The node that gets the messages to this name, which may be that of its resident. */
+  public static String receiverOf(String name, Map<String, NodeCore> nodes) {
+    int mark = name.lastIndexOf(INCARNATION);
+    boolean isOfResident = mark > 0
+        && !nodes.containsKey(name)
+        && nodes.containsKey(name.substring(0, mark))
+        && name.substring(mark + 1).chars().allMatch(Character::isDigit);
+    return isOfResident ? name.substring(0, mark) : name;
+  }
+
+  /** True for its own name, and for that of the resident of another start of its node. */
+  boolean isNamesake(String someone) {
+    return someone.regionMatches(0, name, 0, name.lastIndexOf(INCARNATION) + 1);
   }
 
   public Future<Outcome<String>> execute(Command command) {
@@ -46,7 +64,7 @@ public final class ResidentClient {
     return name.equals(someone);
   }
 
-  /** Gets an answer from the node, once it is durable. */
+  /** Gets an answer from its node or from another, once it is durable there. */
   void hear(Object message) {
     if (message instanceof Done done) {
       finish(done.sequence(), Outcome.ok(done.result()));

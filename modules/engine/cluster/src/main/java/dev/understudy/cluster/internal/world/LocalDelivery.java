@@ -2,6 +2,7 @@ package dev.understudy.cluster.internal.world;
 
 import dev.understudy.cluster.Envelope;
 import dev.understudy.cluster.internal.node.NodeCore;
+import dev.understudy.cluster.internal.node.ResidentClient;
 import dev.understudy.cluster.internal.world.ClusterWorld.DropListener;
 import dev.understudy.cluster.internal.world.LocalLinks.Way;
 import dev.understudy.sim.internal.DropReason;
@@ -53,12 +54,12 @@ sealed class LocalDelivery permits DistributedDelivery {
 
   /** The link of the network on which a message travels. */
   Way wayOf(Envelope envelope) {
-    return new Way(envelope.from(), envelope.to());
+    return new Way(envelope.from(), nodeOf(envelope.to()));
   }
 
   /** The node behind the name of a sender or a receiver. */
   String nodeOf(String name) {
-    return name;
+    return ResidentClient.receiverOf(name, running);
   }
 
   /** False if the receiver is known to be down. */

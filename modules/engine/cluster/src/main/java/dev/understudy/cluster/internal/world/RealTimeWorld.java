@@ -8,6 +8,7 @@ import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.cluster.internal.node.AfterChange;
 import dev.understudy.cluster.internal.node.Life;
 import dev.understudy.cluster.internal.node.NodeCore;
+import dev.understudy.cluster.internal.node.ResidentClient;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.internal.Blocking;
@@ -450,6 +451,11 @@ abstract sealed class RealTimeWorld implements ClusterWorld permits LocalWorld, 
   @Override
   public void transmit(Vertx home, Envelope envelope) {
     delivery().transmit(envelope);
+  }
+
+  @Override
+  public String receiverOf(String name) {
+    return ResidentClient.receiverOf(name, delivery().running);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.understudy.cluster.internal.diagnostics.Failure.Kind;
 import dev.understudy.cluster.internal.journal.Journal;
 import dev.understudy.cluster.internal.journal.WalJournal;
 import dev.understudy.cluster.internal.node.NodeCore;
+import dev.understudy.cluster.internal.node.ResidentClient;
 import dev.understudy.sim.Network;
 import dev.understudy.sim.RandomStream;
 import dev.understudy.sim.World;
@@ -152,7 +153,12 @@ public final class SimulatedWorld implements ClusterWorld {
 
   @Override
   public void transmit(Vertx home, Envelope envelope) {
-    home.eventBus().send(address(envelope.to()), envelope);
+    home.eventBus().send(address(receiverOf(envelope.to())), envelope);
+  }
+
+  @Override
+  public String receiverOf(String name) {
+    return ResidentClient.receiverOf(name, newest);
   }
 
   @Override

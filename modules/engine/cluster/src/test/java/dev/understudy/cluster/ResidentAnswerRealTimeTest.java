@@ -1,0 +1,7 @@
+package dev.understudy.cluster;
+
+class ResidentAnswerRealTimeTest extends ResidentAnswerContract {
+  ResidentAnswerRealTimeTest() {
+    super(Cluster.local());
+  }
+}

@@ -1,0 +1,7 @@
+package dev.understudy.cluster;
+
+class ResidentAnswerScenarioTest extends ResidentAnswerContract {
+  ResidentAnswerScenarioTest() {
+    super(Cluster.simulated(7));
+  }
+}
