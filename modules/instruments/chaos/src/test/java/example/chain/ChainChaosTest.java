@@ -53,8 +53,8 @@ class ChainChaosTest {
         .faults(Fault.Crash.class, Fault.Pause.class, Fault.Partition.class)
         .search(100);
 
-    assertThat(findings.failures()).isGreaterThan(5);
-    assertThat(findings.report())
-        .contains("partition: cyrene |", "at-cyrene reads from cyrene");
+    assertThat(findings.failures()).isGreaterThan(10);
+    assertThat(findings.report()).contains("partition: cyrene |", "at-cyrene reads from cyrene");
+    assertThat(findings.diagram().svg()).contains(">at-cyrene<");
   }
 }

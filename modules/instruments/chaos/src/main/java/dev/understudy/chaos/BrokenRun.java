@@ -5,9 +5,12 @@ import dev.understudy.cluster.ClusterView;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent.ClientReturned;
 import dev.understudy.display.DiagramOptions;
 import dev.understudy.display.Display;
 import dev.understudy.display.SpaceTimeDiagram;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -58,7 +61,21 @@ record BrokenRun(
     DiagramOptions options = DiagramOptions.titled("Broken: " + violation.promise())
         .withWidth(
             Math.min(MOST_WIDTH, WIDTH_OF_LANE * Math.max(4, 1 + trace.lanes().size())));
-    return Display.diagram(trace, wasCaughtAtOnce ? options.around(violation.at()) : options)
+    Optional<Duration> moment = wasCaughtAtOnce ? Optional.of(violation.at()) : wrongAnswerAt();
+    return Display.diagram(trace, moment.map(options::around).orElse(options))
         .explaining(violation.words());
+  }
+
+  /** When the last call that the failure names has returned, unless the run ends with it anyway. */
+  private Optional<Duration> wrongAnswerAt() {
+    List<ClientReturned> returns = trace.events().stream()
+        .filter(ClientReturned.class::isInstance)
+        .map(ClientReturned.class::cast)
+        .toList();
+    return returns.reversed().stream()
+        .filter(call -> violation.found().contains(" " + call.client() + " [" + call.call() + "] "))
+        .findFirst()
+        .filter(call -> !call.equals(returns.getLast()))
+        .map(call -> Duration.ofNanos(call.atNanos()));
   }
 }

@@ -11,6 +11,7 @@ import dev.understudy.cluster.internal.ToleratedExceptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -165,10 +166,10 @@ public final class Chaos {
    * Adds the clients alice and bob, who put and get the key "toy", and two promises: a last read
    * after the faults is answered, and what the clients saw is linearizable.
    *
-   * <p>These two leave a member that does not serve them. So in half of the runs each member also
-   * has a reader that stays with it, and reads when another client's write has been acknowledged. If
-   * the faults include partitions or isolation, one member of such a run is cut off from all other
-   * nodes, but not from its reader.
+   * <p>These two leave a member that does not serve them. So if no run fails, each seed has a second
+   * one, in which each member has a reader that stays with it, and reads when another client's write
+   * has been acknowledged. If the faults include partitions or isolation, one member of that run is
+   * cut off from all other nodes, but not from its reader.
    *
    * <p>If the set-up has joined alice and bob, as in {@code join("alice", new Client("router"))},
    * only the members that they ask get a reader.
@@ -231,19 +232,28 @@ public final class Chaos {
     return control()
         .map(calm -> calm.play(1))
         .filter(calm -> calm.failures() > 0)
-        .orElseGet(() -> new ToleratedExceptions().during(() -> playSchedules(seeds, subject)));
+        .orElseGet(() -> new ToleratedExceptions().during(() -> playPasses(seeds, subject)));
   }
 
   private void playBefore(Examiner examiner, int seeds) {
     examiner.playStory(1, setUp); // so that a node that does not start fails a run with a name
     control().ifPresent(calm -> calm.playBefore(examiner, 1));
     ChaosSubject subject = ToleratedExceptions.ignoredIn(() -> new ChaosSubject(this));
-    examiner.playSchedules(seeds, subject, subject::draw);
+    subject.passes().forEach(draw -> examiner.playSchedules(seeds, subject, draw));
   }
 
-  private Findings playSchedules(int seeds, ChaosSubject subject) {
+  private Findings playPasses(int seeds, ChaosSubject subject) {
+    Iterator<LongFunction<Schedule>> passes = subject.passes().iterator();
+    Findings findings = playSchedules(seeds, subject, passes.next());
+    while (findings.failures() == 0 && passes.hasNext()) {
+      findings = playSchedules(seeds, subject, passes.next());
+    }
+    return findings;
+  }
+
+  private Findings playSchedules(int seeds, ChaosSubject subject, LongFunction<Schedule> draw) {
     List<Failed> failed = failedOf(seeds, seed -> {
-      Schedule schedule = subject.draw(seed);
+      Schedule schedule = draw.apply(seed);
       return ChaosRun.of(subject, schedule)
           .violation()
           .map(broken -> new Failed(seed, broken, schedule.steps().size()));
@@ -253,7 +263,7 @@ public final class Chaos {
         checks().stream().map(Check::promise).toList(),
         subject.bounds(),
         violations(failed),
-        () -> subject.shrink(smallest(failed)));
+        () -> subject.shrink(draw.apply(smallest(failed))));
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.understudy.sim.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +48,21 @@ final class ChaosSubject implements Subject {
     }
   }
 
-  Schedule draw(long seed) {
-    RandomStream random = new RandomStream(seed, "chaos");
+  /** The ways to draw a schedule from a seed. Each is played only if the earlier ones find nothing. */
+  List<LongFunction<Schedule>> passes() {
+    return servers.size() > 1 ? List.of(this::draw, this::drawForStaleReads) : List.of(this::draw);
+  }
+
+  private Schedule draw(long seed) {
+    return schedule(seed, drawSteps(new RandomStream(seed, "chaos")));
+  }
+
+  private Schedule schedule(long seed, List<Step> steps) {
+    return new Schedule(name(), seed, members, ready.plus(chaos.length), List.of(), steps);
+  }
+
+  /** The faults come last. */
+  private List<Step> drawSteps(RandomStream random) {
     List<Step> steps = new ArrayList<>();
     for (int action = 0; action < chaos.actions.size(); action++) {
       for (int left = 1 + random.nextInt(chaos.actions.get(action).mostTimes()); left > 0; left--) {
@@ -66,17 +80,16 @@ final class ChaosSubject implements Subject {
       Duration lasting = Duration.ofMillis(1 + random.nextLong(1 + longest.toMillis()));
       steps.add(new Step.Break(moment(random, steps), draw.of(kind), lasting));
     }
-    if (servers.size() > 1 && seed % 2 == 0) {
-      aimAtStaleReads(random, steps);
-    }
-    return new Schedule(name(), seed, members, ready.plus(chaos.length), List.of(), steps);
+    return steps;
   }
 
   /**
    * The cut takes the place of the last fault, so that a run has no more faults than others. The
    * writer mostly avoids the member that is cut off, whose reads might wait behind an open write.
    */
-  private void aimAtStaleReads(RandomStream random, List<Step> steps) {
+  private Schedule drawForStaleReads(long seed) {
+    RandomStream random = new RandomStream(seed, "stale reads");
+    List<Step> steps = drawSteps(random);
     String avoided = "";
     if (chaos.kinds.contains(Fault.Partition.class) || chaos.kinds.contains(Fault.Isolate.class)) {
       String lonely = random.pick(servers);
@@ -87,6 +100,7 @@ final class ChaosSubject implements Subject {
     }
     Duration end = ready.plus(chaos.length);
     steps.addAll(StaleReadProbes.draw(random, servers, avoided, steps, ready, end));
+    return schedule(seed, steps);
   }
 
   /** Half of the steps follow another one closely, while its messages are still in flight. */
@@ -111,9 +125,9 @@ final class ChaosSubject implements Subject {
         "To search further, add faults(...), or set during(...) to several times your longest timeout.");
   }
 
-  /** Shrinks the run of a seed that has failed. */
-  BrokenRun shrink(long seed) {
-    ChaosRun.Result whole = ChaosRun.of(this, draw(seed));
+  /** Shrinks a run that has failed. */
+  BrokenRun shrink(Schedule failing) {
+    ChaosRun.Result whole = ChaosRun.of(this, failing);
     if (whole.violation().isEmpty()) {
       throw BrokenRun.notRepeatable();
     }
@@ -127,7 +141,7 @@ final class ChaosSubject implements Subject {
       } else {
         int before = whole.schedule().steps().size();
         int after = small.steps().size();
-        lines.add("Seed " + seed
+        lines.add("Seed " + failing.seed()
             + (after < before ? ", shrunk to " + after + " of its " + before + " steps:" : ":"));
         lines.addAll(new Report(this, asPlayed(small), broken).steps());
       }
