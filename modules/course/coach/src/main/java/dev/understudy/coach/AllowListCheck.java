@@ -62,20 +62,22 @@ final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskLi
   private final JavacTask task;
   private final Trees trees;
   private final String trialName;
+  private final String packageName; // of the learner's classes
   private final Map<Element, Boolean> listed = new HashMap<>();
   private final Map<Element, JavaSource.Role> roles = new HashMap<>(); // of top-level classes
   private final Set<TypeElement> created = new HashSet<>();
   private final Map<String, String> placeByName = new LinkedHashMap<>();
 
-  private AllowListCheck(JavacTask task, String trialName) {
+  private AllowListCheck(JavacTask task, Exercise exercise) {
     this.task = task;
     this.trees = Trees.instance(task);
-    this.trialName = trialName;
+    this.trialName = exercise.fullTrialName();
+    this.packageName = exercise.packageName();
   }
 
   /** Watches a compilation that has not started yet. */
   static AllowListCheck in(CompilationTask task, Exercise exercise) {
-    AllowListCheck check = new AllowListCheck((JavacTask) task, exercise.trialName());
+    AllowListCheck check = new AllowListCheck((JavacTask) task, exercise);
     check.task.addTaskListener(check);
     return check;
   }
@@ -99,7 +101,8 @@ final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskLi
         && JavaSource.isOfLearner(event.getSourceFile())) {
       CompilationUnitTree file = event.getCompilationUnit();
       TreePath analyzed = trees.getPath(event.getTypeElement());
-      if (file.getPackage() != null) { // its classes would be loaded in place of the suite's
+      // In another package, its classes would be loaded in place of the suite's.
+      if (file.getPackage() != null && !file.getPackageName().toString().equals(packageName)) {
         refuse("package " + file.getPackageName(), TreePath.getPath(file, file.getPackage()));
       } else if (analyzed != null) {
         scan(analyzed, null);
@@ -299,9 +302,10 @@ final class AllowListCheck extends TreePathScanner<Void, Void> implements TaskLi
       outermost = outermost.getEnclosingElement();
     }
     JavaSource.Role role = roles.get(outermost);
+    String home = task.getElements().getPackageOf(type).getQualifiedName().toString();
     return role == JavaSource.Role.GIVEN
         || (role != JavaSource.Role.SUITE
-            && task.getElements().getPackageOf(type).getQualifiedName().isEmpty()
+            && (home.isEmpty() || (role != null && home.equals(packageName)))
             && !type.getQualifiedName().contentEquals(trialName));
   }
 

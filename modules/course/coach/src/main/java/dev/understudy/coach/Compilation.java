@@ -99,8 +99,9 @@ record Compilation(List<String> problems, List<String> warnings) {
     }
     if (theirs.isEmpty()) { // only the test has errors: it does not find what it needs
       theirs.add(learners.getName() + ": the suite finds no class " + exercise.className()
-          + " that it can use. The name of the class, its constructor, its record State and the"
-          + " absence of a package must stay as they were given, and no method such as main may be"
+          + " that it can use. The name of the class, its constructor, its record State and "
+          + (exercise.packageName().isEmpty() ? "the absence of a package" : "its package")
+          + " must stay as they were given, and no method such as main may be"
           + " outside any class ("
           + (exercise.isInCourse() ? "" : place(errors.get(0))) // its author may have erred
           + errors.get(0).getMessage(Locale.ROOT).lines().findFirst().orElse("")

@@ -6,6 +6,7 @@ import dev.understudy.display.Display;
 import dev.understudy.display.SpaceTimeDiagram;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns the exception of a test into a failure that helps the learner. */
 final class Failures {
@@ -55,12 +56,23 @@ final class Failures {
         .orElse("");
   }
 
-  /** The learner's other classes, such as that of an earlier exercise, have no package either. */
+  /** The learner's other classes, such as that of an earlier exercise, are in the same package. */
   static boolean isLearners(StackTraceElement frame, String className) {
     String outer = frame.getClassName().split("\\$", 2)[0];
+    boolean isTest =
+        Stream.of("Trial", "Replay", "Finale").anyMatch(end -> outer.equals(className + end));
     return frame.getLineNumber() > 0
         && (frame.getClassName().equals(className)
             || outer.equals(className)
-            || !(outer.contains(".") || outer.matches(className + "(Trial|Replay|Finale)")));
+            || (!isTest && isNeighbour(outer, className)));
+  }
+
+  /** Our own packages hold no learner's classes, only the test classes of our own tests. */
+  private static boolean isNeighbour(String one, String other) {
+    return !one.startsWith("dev.understudy.") && packageOf(one).equals(packageOf(other));
+  }
+
+  private static String packageOf(String className) {
+    return className.substring(0, className.lastIndexOf('.') + 1);
   }
 }

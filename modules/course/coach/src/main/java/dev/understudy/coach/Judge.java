@@ -304,8 +304,8 @@ public final class Judge implements AutoCloseable {
       Order order = new Order(
           classes.toString(),
           UUID.randomUUID().toString(),
-          exercise.trialName(),
-          exercise.className(),
+          exercise.fullTrialName(),
+          exercise.fullClassName(),
           exercise.name(),
           question.seeds(),
           secretSeeds,

@@ -56,7 +56,7 @@ public final class Stories implements AutoCloseable {
     try {
       compile(parts, rewrite);
       classes = OwnClasses.in(folder);
-      suite = SuiteRun.of(SuiteRun.launcher(), load(exercise.trialName()), exercise.tags());
+      suite = SuiteRun.of(SuiteRun.launcher(), load(exercise.fullTrialName()), exercise.tags());
     } catch (IOException | RuntimeException failure) {
       TemporaryFiles.delete(folder);
       throw failure;
@@ -65,7 +65,7 @@ public final class Stories implements AutoCloseable {
 
   /** The class that the learner wrote. */
   public Class<?> learnersClass() {
-    return load(exercise.className());
+    return load(exercise.fullClassName());
   }
 
   /** The number of tests. */
@@ -81,7 +81,7 @@ public final class Stories implements AutoCloseable {
     LISTENER.set(told::add);
     try {
       Optional<String> failure =
-          suite.run(test, exercise.className(), "").map(SuiteVerdict.Failure::text);
+          suite.run(test, exercise.fullClassName(), "").map(SuiteVerdict.Failure::text);
       return new Result(
           suite.moral(test), told.stream().reduce((earlier, later) -> later), failure);
     } finally {

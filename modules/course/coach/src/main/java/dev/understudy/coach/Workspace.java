@@ -21,7 +21,7 @@ record Workspace(Optional<Exercise> exercise) {
     return new Workspace(Optional.of(Path.of("").toAbsolutePath())
         .filter(folder -> Files.exists(folder.resolve("exercise.json")))
         .map(Catalogue::read)
-        .filter(found -> found.trialName().equals(suite.getName())));
+        .filter(found -> found.fullTrialName().equals(suite.getName())));
   }
 
   Origin origin() {

@@ -77,7 +77,7 @@ public final class Submission {
     Optional<Upload> found = choice.file();
     if (found.isPresent()) {
       Upload below = found.get();
-      own = gradeFile(exercise.on(below.text().orElseThrow(), below.shown()), file, secretSeeds)
+      own = gradeFile(exercise.on(sourceOf(earlier, below), below.shown()), file, secretSeeds)
           .withRemarks(List.of("built on " + below.shown()));
       flaw = below.shown() + " is unfinished or does not fit (" + own.points() + " points with it)";
     }
@@ -94,7 +94,13 @@ public final class Submission {
 
   private static Grade gradeFile(Exercise exercise, Upload file, List<Long> secretSeeds)
       throws InterruptedException {
-    return Grade.of(exercise, file.text().orElseThrow(), file.shown(), secretSeeds);
+    return Grade.of(exercise, sourceOf(exercise, file), file.shown(), secretSeeds);
+  }
+
+  /** An upload has lost its package line. That of the exercise takes no line of its own. */
+  private static String sourceOf(Exercise exercise, Upload file) {
+    String name = exercise.packageName();
+    return (name.isEmpty() ? "" : "package " + name + "; ") + file.text().orElseThrow();
   }
 
   void add(List<Upload> uploads) {

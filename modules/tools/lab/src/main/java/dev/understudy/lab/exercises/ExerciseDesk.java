@@ -203,9 +203,11 @@ public record ExerciseDesk(
 
   /** The playground has only the runs of the usual seed. */
   private static String play(Exercise project, SuiteVerdict.Test failed) {
+    int level =
+        1 + project.groups().stream().map(Exercise.Group::name).toList().indexOf(failed.group());
     return failed.failure().flatMap(SuiteVerdict.Failure::seed).equals(Optional.of(1L))
         ? "\n  play     ./lab play --exercise " + project.argument()
-            + failed.group().replace("level", " --level ")
+            + (level == 0 ? "" : " --level " + level)
         : "";
   }
 
