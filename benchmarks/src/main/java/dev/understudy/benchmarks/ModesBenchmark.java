@@ -246,9 +246,7 @@ public class ModesBenchmark {
       }
       for (Subject subject : subjects) {
         if (subject.mode() == null && subject.setting() != null) {
-          OwnNode node = own();
-          stores.computeIfAbsent(
-              subject.setting(), where -> start(() -> node.create(Duration.ofSeconds(1)), where));
+          stores.computeIfAbsent(subject.setting(), where -> start(own(), where));
         }
       }
       if (subjects.size() > 1) { // a single row has all of JMH's warm-up to itself
@@ -365,8 +363,21 @@ public class ModesBenchmark {
     hop.call();
   }
 
+  private static Replicas start(OwnNode own, Setting setting) {
+    return own.setUp()
+        .map(setUp -> prepared(new Replicas(setUp, kind(setting), false), setting))
+        .orElseGet(() -> start(() -> own.create(Duration.ofSeconds(1)), setting));
+  }
+
   private static Replicas start(Supplier<Node> factory, Setting setting) {
-    Replicas replicas = new Replicas(factory, new Kind(3, BYTES, setting != Setting.MEMORY), false);
+    return prepared(new Replicas(factory, kind(setting), false), setting);
+  }
+
+  private static Kind kind(Setting setting) {
+    return new Kind(3, BYTES, setting != Setting.MEMORY);
+  }
+
+  private static Replicas prepared(Replicas replicas, Setting setting) {
     replicas.put(); // finds the leader
     if (setting == Setting.DISTANT) {
       replicas.moveFollowerAway(ROUND_TRIP);

@@ -16,6 +16,7 @@ import io.microraft.RaftConfig;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,16 +54,20 @@ public final class Replicas implements Replicated {
   private long acknowledged; // by put
 
   public Replicas(Supplier<Node> factory, Kind kind, boolean throughClient) {
+    this(
+        cluster -> cluster.start(factory, Arrays.copyOf(NAMES, kind.members())),
+        kind,
+        throughClient);
+  }
+
+  /** The members and helpers that a set-up starts, however many the kind has. */
+  public Replicas(Consumer<Cluster> setUp, Kind kind, boolean throughClient) {
     onDisk = kind.onDisk();
     cluster = onDisk ? Cluster.local(scratch.make()) : Cluster.local();
     writes = new Writes(kind.bytes());
     cluster.keep(Recorder.Keep.NOTHING);
-    cluster.start(
-        () -> {
-          replicas.add(factory.get());
-          return replicas.get(replicas.size() - 1);
-        },
-        List.of(NAMES).subList(0, kind.members()).toArray(String[]::new));
+    setUp.accept(cluster);
+    cluster.members().forEach(name -> replicas.add(cluster.read(name, Node.class, node -> node)));
     client = throughClient ? cluster.client("alice") : null;
   }
 
@@ -100,7 +105,7 @@ public final class Replicas implements Replicated {
         acknowledged++;
         return;
       }
-      refusals.put(NAMES[leader], outcome);
+      refusals.put(cluster.members().get(leader), outcome);
       leader = (leader + 1) % replicas.size();
       LockSupport.parkNanos(RETRY_PAUSE.toNanos());
     } while (System.nanoTime() - began < timeout.toNanos());
@@ -161,7 +166,7 @@ public final class Replicas implements Replicated {
 
   /** Delays all messages to and from one follower. */
   public void moveFollowerAway(Duration roundTrip) {
-    String last = NAMES[(leader + replicas.size() - 1) % replicas.size()];
+    String last = cluster.members().get((leader + replicas.size() - 1) % replicas.size());
     Duration way = roundTrip.dividedBy(2);
     cluster.begin(new Fault.Delay(new Fault.Traffic("", last, ""), way, way, 0));
     cluster.begin(new Fault.Delay(new Fault.Traffic(last, "", ""), way, way, 0));

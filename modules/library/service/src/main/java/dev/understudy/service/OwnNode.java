@@ -1,5 +1,6 @@
 package dev.understudy.service;
 
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.RecordCodec;
 import dev.understudy.distributed.internal.ProtocolName;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +20,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * A learner's node, compiled from one source file. The folder of a cluster keeps the classes, so a
+ * A learner's node, compiled from its source. The folder of a cluster keeps the classes, so a
  * member that restarts runs the same code as the others, even if the source has been edited.
  */
 public final class OwnNode {
@@ -46,23 +49,56 @@ public final class OwnNode {
    * @throws IllegalArgumentException if it does not compile, or has no such node
    */
   public static OwnNode compile(Path source, Consumer<String> errors) {
-    Map<String, byte[]> classes = SourceFile.compile(source, errors);
+    return nodeAmong(SourceFile.compile(List.of(source), errors), source, "");
+  }
+
+  /**
+   * Compiles these files together, or reads one jar. It takes the class with a {@link #setUp}, and
+   * if there is none the node of the first file, as {@link #compile(Path, Consumer)} does. The first
+   * file also chooses among several set-ups.
+   */
+  public static OwnNode ofProtocol(List<Path> files, Consumer<String> errors) {
+    Map<String, byte[]> classes =
+        files.stream().anyMatch(file -> file.toString().endsWith(".jar"))
+            ? JarClasses.in(files)
+            : SourceFile.compile(files, errors);
+    List<Class<?>> starters =
+        loaded(classes).stream().filter(one -> setUpOf(one).isPresent()).toList();
+    if (starters.isEmpty()) {
+      return nodeAmong(
+          classes,
+          files.getFirst(),
+          ". Or add a static method start(Cluster) that starts the nodes");
+    }
+    List<Class<?>> meant = meant(starters, files.getFirst());
+    if (meant.size() != 1) {
+      throw new IllegalArgumentException("several classes have a static method start(Cluster): "
+          + starters + ". Name the source file of the one that you mean first");
+    }
+    return new OwnNode(new Compiled(meant.getFirst().getName(), classes));
+  }
+
+  private static List<Class<?>> meant(List<Class<?>> types, Path source) {
+    return types.stream()
+        .filter(one -> types.size() == 1 || source.endsWith(one.getSimpleName() + ".java"))
+        .toList();
+  }
+
+  private static OwnNode nodeAmong(Map<String, byte[]> classes, Path source, String advice) {
     List<Class<?>> nodes = loaded(classes).stream()
         .filter(one -> Node.class.isAssignableFrom(one) && !Modifier.isAbstract(one.getModifiers()))
         .toList();
-    List<Class<?>> meant = nodes.stream()
-        .filter(one -> nodes.size() == 1 || source.endsWith(one.getSimpleName() + ".java"))
-        .toList();
+    List<Class<?>> meant = meant(nodes, source);
     if (meant.size() != 1) {
       throw new IllegalArgumentException(source + " must have one class that extends Node, or one"
-          + " with the name of the file, but has " + (nodes.isEmpty() ? "none" : nodes));
+          + " with the name of the file, but has " + (nodes.isEmpty() ? "none" : nodes) + advice);
     }
     return new OwnNode(new Compiled(meant.get(0).getName(), classes));
   }
 
   /** Compiles a file as {@link #compile} does, and returns all its classes, nodes or not. */
   public static List<Class<?>> classesOf(Path source, Consumer<String> errors) {
-    return loaded(SourceFile.compile(source, errors));
+    return loaded(SourceFile.compile(List.of(source), errors));
   }
 
   private static List<Class<?>> loaded(Map<String, byte[]> classes) {
@@ -127,6 +163,27 @@ public final class OwnNode {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+  }
+
+  /** The static method {@code start(Cluster)} of its class, which starts members and helpers. */
+  public Optional<Consumer<Cluster>> setUp() {
+    return setUpOf(type).map(start -> cluster -> {
+      try {
+        start.setAccessible(true);
+        start.invoke(null, cluster);
+      } catch (ReflectiveOperationException | ExceptionInInitializerError failed) {
+        throw new IllegalArgumentException(
+            type.getSimpleName() + ".start has failed: " + failed.getCause(), failed);
+      }
+    });
+  }
+
+  private static Optional<Method> setUpOf(Class<?> type) {
+    return Arrays.stream(type.getDeclaredMethods())
+        .filter(
+            method -> method.getName().equals("start") && Modifier.isStatic(method.getModifiers()))
+        .filter(method -> List.of(method.getParameterTypes()).equals(List.of(Cluster.class)))
+        .findFirst();
   }
 
   /** True if {@link #create} can pass the timeout to the node. */

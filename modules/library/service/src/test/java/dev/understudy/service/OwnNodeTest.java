@@ -3,11 +3,15 @@ package dev.understudy.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.cluster.Cluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,5 +76,70 @@ class OwnNodeTest {
     assertThatThrownBy(() -> OwnNode.compile(wide, errors::append)).hasMessageContaining("UTF-8");
     assertThatThrownBy(() -> OwnNode.compile(data, errors::append))
         .hasMessageContaining("there is no file");
+  }
+
+  private Path file(String name, String text) throws IOException {
+    return Files.writeString(
+        data.resolve(name + ".java"), "package own; import dev.understudy.cluster.*; " + text);
+  }
+
+  private List<Path> protocol() throws IOException {
+    String body = "{ protected Handlers handlers() { return Handlers.of(); } }";
+    return List.of(
+        file("Helper", "class Helper extends Member {}"),
+        file("Member", "class Member extends Node " + body),
+        file("Pair", """
+            class Pair {
+              static void start(Cluster cluster) {
+                cluster.start(Member::new, "a", "b").attach(Helper::new, "helper");
+              }
+            }"""));
+  }
+
+  private static List<String> startedBy(OwnNode own) {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      own.setUp().orElseThrow().accept(cluster);
+      return cluster.trace().lanes();
+    }
+  }
+
+  @Test
+  @DisplayName("A protocol of several files, or of a jar, is started by its method start")
+  void several() throws IOException {
+    List<Path> files = protocol();
+    OwnNode.ofProtocol(files, errors::append).saveIn(data);
+    assertThat(startedBy(OwnNode.in(data))).containsExactly("a", "b", "helper");
+
+    Path jar = data.resolve("pair.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (var type : SourceFile.compile(files, errors::append).entrySet()) {
+        zip.putNextEntry(new ZipEntry(type.getKey().replace('.', '/') + ".class"));
+        zip.write(type.getValue());
+      }
+    }
+    assertThat(startedBy(OwnNode.ofProtocol(List.of(jar), errors::append))).hasSize(3);
+    assertThatThrownBy(() -> OwnNode.ofProtocol(List.of(jar, files.getFirst()), errors::append))
+        .hasMessageContaining("either one jar or .java files");
+  }
+
+  @Test
+  @DisplayName(
+      "The first file chooses among several methods start, and is the node if there is none")
+  void choice() throws IOException {
+    List<Path> files = protocol();
+    Path solo = file(
+        "Solo", "class Solo { static void start(Cluster c) { c.start(Member::new, \"s\"); } }");
+    Path member = files.get(1);
+    Path pair = files.get(2);
+    assertThat(startedBy(
+            OwnNode.ofProtocol(List.of(solo, member, pair, files.getFirst()), errors::append)))
+        .containsExactly("s");
+    assertThatThrownBy(
+            () -> OwnNode.ofProtocol(List.of(member, solo, pair, files.getFirst()), errors::append))
+        .hasMessageContainingAll("own.Pair", "own.Solo", "first");
+
+    OwnNode plain = OwnNode.ofProtocol(List.of(member, files.getFirst()), errors::append);
+    assertThat(plain.setUp()).isEmpty();
+    assertThat(plain.protocol()).isEqualTo("node Member");
   }
 }

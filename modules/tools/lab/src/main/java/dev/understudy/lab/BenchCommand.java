@@ -1,5 +1,6 @@
 package dev.understudy.lab;
 
+import dev.understudy.cluster.Cluster;
 import dev.understudy.drills.EtcdComparison;
 import dev.understudy.lab.cli.AtomicFile;
 import dev.understudy.lab.cli.Console;
@@ -21,9 +22,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -137,10 +140,12 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--node",
-      paramLabel = "FILE.java",
+      paramLabel = "FILE",
       description =
-          "with modes: measure your own store, or your class of E06, next to ours, and write into .lab/bench")
-  private Path node;
+          "with modes: measure your own store, or your class of E06, next to ours, and write"
+              + " into .lab/bench. Give one or more .java files, or a jar. A static method"
+              + " start(Cluster) in them starts the members and their helpers")
+  private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--fetch",
@@ -162,10 +167,11 @@ final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    boolean hasOption = details || quick || fetch || output.isJson() || out != null || node != null;
+    takeFurtherFiles();
+    boolean hasOption = details || quick || fetch || output.isJson() || out != null || hasNode();
     boolean isSummary = parts.equals(List.of("modes")) && !hasOption;
     if (parts.isEmpty()) {
-      parts = node == null ? PARTS.subList(0, PARTS.indexOf("etcd")) : List.of("modes");
+      parts = hasNode() ? List.of("modes") : PARTS.subList(0, PARTS.indexOf("etcd"));
     }
     for (String part : parts) {
       if (!PARTS.contains(part)) {
@@ -179,7 +185,7 @@ final class BenchCommand implements Callable<Integer> {
     if (out != null && !Files.isDirectory(out)) {
       throw new WrongInput("--out " + out + ": give a folder that is there");
     }
-    if (node != null) {
+    if (hasNode()) {
       checkNode();
     }
     if (parts.contains("etcd") && EtcdComparison.version().isEmpty()) {
@@ -206,6 +212,18 @@ final class BenchCommand implements Callable<Integer> {
       TemporaryFiles.delete(scratch);
       duty.done();
     }
+  }
+
+  private boolean hasNode() {
+    return !files.isEmpty();
+  }
+
+  /** The option takes one value, so that a part may follow it. Its further files arrive as parts. */
+  private void takeFurtherFiles() {
+    Predicate<String> isFile =
+        part -> hasNode() && (part.endsWith(".java") || part.endsWith(".jar"));
+    parts.stream().filter(isFile).map(Path::of).forEach(files::add);
+    parts = parts.stream().filter(isFile.negate()).toList();
   }
 
   private boolean buildPeer() throws IOException, InterruptedException {
@@ -244,23 +262,43 @@ final class BenchCommand implements Callable<Integer> {
   /** Compiles the learner's node once for all forks. Returns true if it is a replica of E06. */
   private boolean compileNode(Path folder) {
     try {
-      OwnNode own = OwnNode.compile(node, console::tell);
+      OwnNode own = OwnNode.ofProtocol(files, console::tell);
       boolean hasModes = own.rewritten(unchanged -> unchanged).getName().equals("SemiSyncAndSync");
       if (!hasModes) {
-        own.create(Duration.ofSeconds(1)); // fails before anything is measured
+        tryOut(own);
       }
       own.saveIn(folder);
       return hasModes;
     } catch (IllegalArgumentException wrong) {
       throw new WrongInput(wrong.getMessage());
+    } catch (LinkageError missing) {
+      throw new WrongInput("cannot load the classes of " + files.getFirst() + ": " + missing
+          + ". They may use only the JDK and the course's libraries");
+    }
+  }
+
+  /** Fails before anything is measured. */
+  private void tryOut(OwnNode own) {
+    if (own.setUp().isEmpty()) {
+      String name = own.rewritten(unchanged -> unchanged).getSimpleName();
+      console.tell("there is no static method start(Cluster), so the store is three " + name
+          + " and no other node");
+      own.create(Duration.ofSeconds(1));
+      return;
+    }
+    try (Cluster cluster = Cluster.simulated(1)) {
+      own.setUp().orElseThrow().accept(cluster);
+      if (cluster.members().isEmpty()) {
+        throw new WrongInput("start(Cluster) has started no member: call cluster.start in it");
+      }
     }
   }
 
   private int measure(Path scratch) throws InterruptedException, IOException {
     Path classes = scratch.resolve("node");
-    boolean hasModes = node != null && compileNode(classes);
-    if (hasModes && !desk.passes("06", OwnNode.sources(node))) {
-      console.tell("lab: nothing was measured, because " + node + " fails its tests."
+    boolean hasModes = hasNode() && compileNode(classes);
+    if (hasModes && !desk.passes("06", OwnNode.sources(files.getFirst()))) {
+      console.tell("lab: nothing was measured, because " + files.getFirst() + " fails its tests."
           + " Correct it first: a class that does not wait as it must may look fast");
       return Exit.DOES_NOT_HOLD;
     }
@@ -277,7 +315,7 @@ final class BenchCommand implements Callable<Integer> {
         .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
         .with("-Dunderstudy.runs=" + project.privateFolder("bench-runs"))
-        .with(node == null ? List.of() : List.of("-Dunderstudy.node=" + classes))
+        .with(hasNode() ? List.of("-Dunderstudy.node=" + classes) : List.of())
         .with("-Dunderstudy.node.has.modes=" + hasModes)
         .with("-cp", System.getProperty("java.class.path"), BENCHMARKS + "reports.BenchMain")
         .with(quick ? "quick" : "full", results.toString(), project.histories().toString(), peers())
@@ -285,7 +323,7 @@ final class BenchCommand implements Callable<Integer> {
     if (!run(benchmarks)) {
       throw new NoVerdict("a benchmark failed, see above; nothing was written");
     }
-    if (out != null || node != null || !quick) {
+    if (out != null || hasNode() || !quick) {
       keep(results, out == null ? project.privateFolder("bench") : out);
     }
     console.answer(
