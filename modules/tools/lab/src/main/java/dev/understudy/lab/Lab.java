@@ -103,12 +103,20 @@ public final class Lab implements Callable<Integer> {
           .sectionKeys(List.of("commandList", "optionListHeading", "optionList", "footer"));
     }
     for (String name : isAll || names == null ? List.<String>of() : names) {
-      if (!line.getSubcommands().containsKey(name)) {
+      if (line.getSubcommands().containsKey(name)) {
+        line = line.getSubcommands().get(name);
+      } else if (!takesWords(line)) {
         throw new UnmatchedArgumentException(line, List.of(name));
       }
-      line = line.getSubcommands().get(name);
     }
     line.usage(line.getOut());
+  }
+
+  /** The help of such a command explains its arguments too, as that of "bench modes" does. */
+  private boolean takesWords(CommandLine line) {
+    return line.getParent() != null
+        && line.getSubcommands().isEmpty()
+        && !line.getCommandSpec().positionalParameters().isEmpty();
   }
 
   /** The version in the manifest of the jar. */

@@ -130,7 +130,7 @@ class WrongUsageTest extends InEmptyProject {
         "notebooks 04 | there are no notebooks in",
         "help simm | there is no command simm; did you mean sim or site? (see ./lab help all)",
         "help exercises wach | did you mean watch? (see ./lab exercises --help)",
-        "help sim more | one argument too many: more",
+        "help fences more | one argument too many: more",
         "help run | did you mean ./lab exercises run?",
         "wach 01 | did you mean watch",
         "run 01 | there is no command run; did you mean ./lab exercises run 01?",
