@@ -25,7 +25,7 @@ public final class NotebookLint {
    */
   private static final int MOST_CHARACTERS = 100;
 
-  private static final Pattern MAGIC = Pattern.compile("(?m)^\\s*%{1,2}\\w+");
+  private static final Pattern MAGIC = Pattern.compile("(?m)^\\s*(?!%jars\\s)%{1,2}\\w+");
   private static final Pattern KERNEL_FUNCTION =
       Pattern.compile("(?<![.\\w])(render|updateDisplay)\\s*\\(");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile(

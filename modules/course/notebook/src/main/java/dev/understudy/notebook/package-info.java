@@ -13,7 +13,7 @@
  * </ul>
  *
  * <p>A notebook runs in every Java kernel if it uses no features of a particular one, such as
- * magics or built-in functions. The output of a cell is the value of its last expression. A value
+ * built-in functions, or magics other than {@code %jars}. The output of a cell is the value of its last expression. A value
  * can define its appearance with a public method {@code Map<String, String> mimeBundle()}. {@link
  * NotebookLint} finds violations of these rules.
  *

@@ -48,6 +48,19 @@ class NotebookLintTest {
   }
 
   @Test
+  @DisplayName("The magic %jars is allowed, and no other")
+  void jars() throws Exception {
+    Path file =
+        Notebooks.write(folder.resolve("a.ipynb"), "# A", "%jars data/chain.jar", "%jarsOf x");
+    assertThat(NotebookLint.check(file))
+        .map(LintProblem::toString)
+        .filteredOn(problem -> problem.contains("magic"))
+        .singleElement()
+        .asString()
+        .contains("%jarsOf");
+  }
+
+  @Test
   @DisplayName("Each careless habit is found, with its cell and its cure")
   void careless() throws Exception {
     Path notebook = Notebooks.copy("careless.ipynb", folder);

@@ -6,7 +6,7 @@
  * interrupted, and an interrupt would permanently close the pipes of a ZeroMQ socket. Therefore the
  * output of cells goes through a queue.
  *
- * <p>Left out: widgets (comms are refused), the debugger, kernel magics, {@code transport: ipc}.
+ * <p>Left out: widgets (comms are refused), the debugger, magics other than {@code %jars}, {@code transport: ipc}.
  *
  * @see <a href="https://jupyter-client.readthedocs.io/en/stable/messaging.html">Messaging in
  *     Jupyter</a>

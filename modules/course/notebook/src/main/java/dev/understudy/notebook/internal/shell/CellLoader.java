@@ -18,8 +18,7 @@ import jdk.jshell.spi.ExecutionControl.ClassBytecodes;
 import jdk.jshell.spi.ExecutionControl.ClassInstallException;
 
 /**
- * Loads the classes of all cells. Everything else comes from the parent, the class loader of the
- * engine.
+ * Loads the classes of all cells. Everything else comes from the parent, the {@link JarLoader}.
  *
  * <p>JShell keeps each variable in a separate class, and creates a new one if a type of the
  * variable is declared again. The new class gets the value of the old one.
@@ -146,6 +145,6 @@ public final class CellLoader extends ClassLoader implements LoaderDelegate {
 
   @Override
   public void addToClasspath(String path) {
-    // the parent has the whole class path from the start
+    // the parent has the class path from the start, and each jar before JShell hears of it
   }
 }

@@ -10,6 +10,7 @@ import dev.understudy.notebook.internal.source.JavaText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,8 +18,9 @@ import java.util.regex.Pattern;
 import javax.tools.DiagnosticCollector;
 import javax.tools.DiagnosticListener;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import jdk.jshell.Snippet.Kind;
 import jdk.jshell.SourceCodeAnalysis;
@@ -49,16 +51,28 @@ public final class CellParser implements AutoCloseable {
 
   private final SourceCodeAnalysis analysis;
   private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-  private final JavaFileManager files = compiler.getStandardFileManager(null, null, null);
+  private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
 
   public CellParser(SourceCodeAnalysis analysis) {
     this.analysis = analysis;
   }
 
+  /** Lets later compilations see this jar. */
+  public void addToClassPath(Path jar) {
+    List<Path> all = new ArrayList<>();
+    files.getLocationAsPaths(StandardLocation.CLASS_PATH).forEach(all::add);
+    all.add(jar);
+    try {
+      files.setLocationFromPaths(StandardLocation.CLASS_PATH, all);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
   /** The snippets of a cell, in order. The last one may be unfinished. */
   public List<Part> parts(String cell) {
     List<Part> parts = new ArrayList<>();
-    String rest = cell;
+    String rest = JarsMagic.in(0, cell).java();
     while (!rest.isBlank()) {
       CompletionInfo next = analysis.analyzeCompletion(rest);
       int end =

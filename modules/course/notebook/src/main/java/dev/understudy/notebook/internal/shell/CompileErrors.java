@@ -107,8 +107,8 @@ public final class CompileErrors {
       return Optional.empty();
     }
     String what = magic.group()
-        + " is a magic of another kernel; this one runs plain Java. Libraries come from its class"
-        + " path: take the line out";
+        + " is a magic of another kernel; this one runs plain Java. Take the line out, or load a"
+        + " library with %jars FILE.jar, on a line of its own";
     return Optional.of(new Failure(NAME, what, place.pointAt(0, what)));
   }
 

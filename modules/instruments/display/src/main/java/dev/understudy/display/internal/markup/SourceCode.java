@@ -8,10 +8,8 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -22,7 +20,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/** Cuts declarations out of the source file that the build puts into the jar of a class. */
+/** Cuts declarations out of the source file of a class. */
 public final class SourceCode {
   private static final Pattern MARKDOWN = Pattern.compile("(?m)(?:^[ \\t]*///.*\\R)++");
 
@@ -80,15 +78,16 @@ public final class SourceCode {
   }
 
   private static SourceCode read(Class<?> type) {
-    String path = type.getNestHost().getName().replace('.', '/') + ".java";
-    try (InputStream in = type.getResourceAsStream("/META-INF/sources/" + path)) {
-      if (in == null || type.getCanonicalName() == null) {
-        throw new IllegalArgumentException("the source of '" + type.getSimpleName()
-            + "' is not available: name a class of the course's modules, such as RaftNode");
-      }
-      return new SourceCode(type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    String file = type.getNestHost().getSimpleName() + ".java";
+    try {
+      String text = SourceFinder.textOf(type)
+          .filter(_ -> type.getCanonicalName() != null)
+          .orElseThrow(() -> new IllegalArgumentException("the source of '" + type.getSimpleName()
+              + "' is not available: name a class of the course's modules, such as RaftNode, or put "
+              + file + " next to its class file or its jar"));
+      return new SourceCode(type, text);
     } catch (IOException failed) {
-      throw new UncheckedIOException("cannot read " + path, failed);
+      throw new UncheckedIOException("cannot read " + file, failed);
     }
   }
 
@@ -125,7 +124,8 @@ public final class SourceCode {
     return (ClassTree) siblings.stream()
         .filter(sibling -> nameOf(sibling).equals(nested.getSimpleName()))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow(() -> new IllegalArgumentException("the source that was found declares no "
+            + nested.getSimpleName() + ": build the class again from it"));
   }
 
   private static String nameOf(Tree member) {
