@@ -85,7 +85,8 @@ class WithoutColourTest {
   @DisplayName("Roles differ in width, core or brightness, and epochs in their dashes")
   void lanes() {
     assertThat(Stream.of("leader", "follower", "candidate", "survey", "promote", "reroute", "other")
-            .map(role -> shapes(svg -> LanePainter.paintRole(svg, role, 9, 0, 9, 40))))
+            .map(
+                role -> shapes(svg -> LanePainter.paintRole(svg, Palette.role(role), 9, 0, 9, 40))))
         .doesNotHaveDuplicates();
     assertThat(ContrastTest.contrast(Palette.role("fenced"), Palette.role("follower")))
         .isGreaterThan(3);

@@ -6,6 +6,7 @@ import dev.understudy.cluster.NodeView.Entry;
 import dev.understudy.cluster.NodeView.Status;
 import dev.understudy.cluster.internal.FaultText;
 import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.RoleColours;
 import dev.understudy.display.internal.markup.Svg;
 import dev.understudy.display.internal.markup.Text;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class ClusterPainter {
   private static final int MOST_COLUMNS = 12;
 
   private final ClusterView view;
+  private final RoleColours colours;
   private final long first; // the index in the first column
   private final long last;
   private final double cell;
@@ -30,6 +32,7 @@ public final class ClusterPainter {
 
   public ClusterPainter(ClusterView view) {
     this.view = view;
+    colours = new RoleColours(view.nodes().stream().map(NodeView::role).toList());
     last = view.nodes().stream()
         .flatMap(node -> node.log().stream())
         .mapToLong(Entry::index)
@@ -114,7 +117,7 @@ public final class ClusterPainter {
     if (isDown) {
       FaultPainter.paintCrash(svg, 10, top + 12);
     } else {
-      svg.rect(7, top + 5, leads ? 7 : 3, y - top - 3, "fill", Palette.role(node.role()));
+      svg.rect(7, top + 5, leads ? 7 : 3, y - top - 3, "fill", colours.of(node.role()));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.display.Point;
 import dev.understudy.display.internal.diagram.Labels.Spot;
 import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.RoleColours;
 import dev.understudy.display.internal.markup.Svg;
 import dev.understudy.display.internal.markup.Text;
 import dev.understudy.display.internal.scene.Scene.Band;
@@ -23,10 +24,12 @@ public final class LanePainter {
   private static final double HEADER = 20;
   private static final double BAND = 15; // half of its width
   private final Stage stage;
+  private final RoleColours colours;
   private final Set<Point> noted = new HashSet<>();
 
   LanePainter(Stage stage) {
     this.stage = stage;
+    colours = stage.scene().colours();
   }
 
   /** Draws the names of the lanes in a row of boxes, with the upper edge at {@code top}. */
@@ -94,7 +97,7 @@ public final class LanePainter {
         .anyMatch(next -> next.node().equals(role.node()) && next.from() > role.from());
     double y2 = isReplaced ? stage.y(role.to()) : stage.end(role.to());
     boolean leads = Palette.isLeading(role.name());
-    paintRole(stage.svg(), role.name(), x, y1, x, Math.max(y1 + 1, y2));
+    paintRole(stage.svg(), colours.of(role.name()), x, y1, x, Math.max(y1 + 1, y2));
     if (stage.scene().epochs().size() > 1) {
       paintRail(stage.svg(), role.epoch(), x - 7.5, y1, x - 7.5, Math.max(y1 + 1, y2));
     }
@@ -111,11 +114,11 @@ public final class LanePainter {
     }
   }
 
-  /** Draws the line of a role, which has its own colour, and its own width or white core. */
-  public static void paintRole(Svg svg, String role, double x1, double y1, double x2, double y2) {
-    String core = Palette.core(role);
-    double width = Palette.isLeading(role) ? 8 : core.isEmpty() ? 4 : 6;
-    svg.line(x1, y1, x2, y2, "stroke", Palette.role(role), "stroke-width", width);
+  /** Draws the line of a role. Each colour has its own width or white core, and a leader's is thick. */
+  public static void paintRole(Svg svg, String colour, double x1, double y1, double x2, double y2) {
+    String core = Palette.core(colour);
+    double width = colour.equals(Palette.ORANGE) ? 8 : core.isEmpty() ? 4 : 6;
+    svg.line(x1, y1, x2, y2, "stroke", colour, "stroke-width", width);
     if (!core.isEmpty()) {
       svg.line(x1, y1, x2, y2, "stroke", "#ffffff", "stroke-width", 2, "stroke-dasharray", core);
     }

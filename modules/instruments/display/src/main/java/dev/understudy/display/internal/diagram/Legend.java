@@ -2,6 +2,7 @@ package dev.understudy.display.internal.diagram;
 
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.RoleColours;
 import dev.understudy.display.internal.markup.Svg;
 import dev.understudy.display.internal.scene.Scene;
 import dev.understudy.display.internal.scene.Scene.Fate;
@@ -46,7 +47,7 @@ final class Legend {
       Scene scene, Set<Message> ticking, Wording words, boolean broken, double left, double right) {
     this.left = left;
     this.right = right;
-    addRoles(scene.roles());
+    addRoles(scene.roles(), scene.colours());
     addEpochs(scene, words);
     addMessages(scene.messages(), ticking);
     addFaults(scene);
@@ -117,9 +118,10 @@ final class Legend {
     }
   }
 
-  private void addRoles(List<Role> roles) {
+  private void addRoles(List<Role> roles, RoleColours colours) {
     for (Role role : roles) {
-      Sign sign = (svg, x, y) -> LanePainter.paintRole(svg, role.name(), x - 9, y, x + 9, y);
+      Sign sign =
+          (svg, x, y) -> LanePainter.paintRole(svg, colours.of(role.name()), x - 9, y, x + 9, y);
       add(true, Labels.cut(role.name(), 110), sign);
     }
   }

@@ -14,6 +14,7 @@ import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
 import dev.understudy.display.TraceViewer;
 import dev.understudy.display.internal.markup.Palette;
+import dev.understudy.display.internal.markup.RoleColours;
 import dev.understudy.display.internal.markup.Text;
 import dev.understudy.display.internal.scene.Lanes;
 import dev.understudy.display.internal.scene.Scene;
@@ -27,6 +28,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -141,9 +143,10 @@ public final class ViewerData {
 
   private void writeLooks(JsonGenerator json) {
     json.writeObjectPropertyStart("roles");
-    for (String role : roles()) {
+    RoleColours colours = new RoleColours(roles());
+    for (String role : new TreeSet<>(roles())) {
       json.writeObjectPropertyStart(role);
-      json.writeStringProperty("colour", Palette.role(role));
+      json.writeStringProperty("colour", colours.of(role));
       json.writeBooleanProperty("leads", Palette.isLeading(role));
       json.writeEndObject();
     }
@@ -174,7 +177,7 @@ public final class ViewerData {
   }
 
   private Set<String> roles() {
-    Set<String> roles = new TreeSet<>();
+    Set<String> roles = new LinkedHashSet<>();
     kept.stream()
         .filter(RoleChanged.class::isInstance)
         .forEach(event -> roles.add(((RoleChanged) event).role()));

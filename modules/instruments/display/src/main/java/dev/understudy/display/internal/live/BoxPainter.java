@@ -43,8 +43,9 @@ final class BoxPainter {
     double top = y - height() / 2;
     boolean isStill = node.isDown() || node.isPaused() || node.waking != null;
     boolean leads = node.leads() && !moment.isAlone();
-    String edge =
-        isStill || node.leads() ? Palette.INK : Palette.role(node.state().name());
+    String edge = isStill || node.leads()
+        ? Palette.INK
+        : moment.story().colourOf(node.state().name());
     svg.group(
         "fill", isStill ? Palette.FAINT : leads ? Palette.ORANGE : WHITE,
         "stroke", node.is(NodeRow.FENCED) ? Tone.PROTECTION.colour : edge,

@@ -23,8 +23,18 @@ public record Moment(
   static final int MAX_NODES = 7;
   static final int MAX_SERVICES = 6;
 
-  /** The members, and the other nodes to which something has happened, without the services. */
+  /** The nodes without the services. If they are too many, quiet helpers are left out. */
   List<String> cast() {
+    List<String> active = active();
+    List<String> all = story.nodes.keySet().stream()
+        .filter(name -> active.contains(name) || story.nodes.get(name).summary != null)
+        .filter(name -> !isService(name))
+        .toList();
+    return all.size() <= MAX_NODES ? all : active;
+  }
+
+  /** The members, and the helpers to which something has happened. */
+  private List<String> active() {
     return story.nodes.keySet().stream()
         .filter(name -> members.contains(name) || story.nodes.get(name).hasChanged())
         .filter(name -> !isService(name))
@@ -49,7 +59,7 @@ public record Moment(
 
   /** A single member has nobody to lead, so the picture speaks of no leader. */
   boolean isAlone() {
-    return members.size() == 1 && cast().size() == 1 && story.hasLed();
+    return members.size() == 1 && active().size() == 1 && story.hasLed();
   }
 
   /** The drawn nodes in groups that reach only themselves; one group if the cuts are not that clean. */

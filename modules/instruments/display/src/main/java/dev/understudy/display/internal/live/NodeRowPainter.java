@@ -106,7 +106,7 @@ record NodeRowPainter(Moment moment, Svg svg, FoldedAxis axis, double middle) {
   private void paintMinor(RowPainter row, Span<NodeRow.State> role) {
     boolean isPlain = role.state().equals(NodeRow.UP);
     String name = role.state().name();
-    paintLine(role, isPlain ? Palette.PALE : Palette.role(name));
+    paintLine(role, isPlain ? Palette.PALE : moment.story().colourOf(name));
     row.add(role, isPlain ? "" : name, Style.ON_LINE);
   }
 

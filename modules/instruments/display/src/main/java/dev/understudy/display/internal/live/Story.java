@@ -16,14 +16,17 @@ import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.display.internal.live.NodeRow.State;
 import dev.understudy.display.internal.live.Spans.Span;
+import dev.understudy.display.internal.markup.RoleColours;
 import dev.understudy.storage.Command;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 public final class Story {
   public static final String OTHERS = "other clients";
   private static final int MAX_CLIENTS = 4;
+  private static final int MAX_ROLES = 32;
   private static final String CRASHES = " crashes";
 
   record News(long at, String text, Tone tone) {}
@@ -55,12 +59,12 @@ public final class Story {
 
   private final Endings endings;
   private final Newsreel news = new Newsreel();
+  private final Set<String> roles = new LinkedHashSet<>(); // the first that nodes have had
   private String termName = "epoch";
   private final long[] timeWithLeaders = new long[3]; // none, one, several; from the first on
   private long gaps; // without a leader
   private boolean isInGap;
   private boolean hasLed;
-  private boolean hasRoles;
   private boolean hasOtherCalls; // than reads and writes of keys
   private long delayEndedAt = -FoldedAxis.SECOND;
   private OptionalLong firstLeaderAt = OptionalLong.empty(); // also if the trace has not kept it
@@ -139,7 +143,7 @@ public final class Story {
       if (!seen.node().isDown()) {
         node.become(
             now, role.name().isEmpty() ? NodeRow.UP : State.ofRole(role.name(), role.term()));
-        hasRoles |= !role.name().isEmpty();
+        noteRole(role.name());
         hasLed |= node.hasLeadingRole();
       } else if (!node.isDown()) {
         node.become(now, NodeRow.DOWN);
@@ -265,9 +269,13 @@ public final class Story {
     return hasLed;
   }
 
-  /** True if nodes trace roles, and none of them has ever led. */
+  /** True if nodes only follow or stand for election. Roles of one's own may need no leader. */
   boolean awaitsFirstLeader() {
-    return hasRoles && !hasLed;
+    return !hasLed && !roles.isEmpty() && roles.stream().noneMatch(RoleColours::isOwn);
+  }
+
+  String colourOf(String role) {
+    return new RoleColours(roles).of(role);
   }
 
   OptionalLong firstLeaderAt() {
@@ -338,7 +346,7 @@ public final class Story {
   private void onRole(String name, String role, long term) {
     State before = node(name).state();
     boolean isWaking = node(name).waking != null;
-    hasRoles = true;
+    noteRole(role);
     node(name).become(now, State.ofRole(role, term));
     if (NodeView.isLeading(role) && !node(name).is(before)) {
       firstLeaderAt = hasLed || unknownUntil > 0 ? firstLeaderAt : OptionalLong.of(now);
@@ -350,6 +358,12 @@ public final class Story {
         highlights.add(
             new News(now, name + (isWaking ? " wakes up and" : "") + " stops leading", Tone.PLAIN));
       }
+    }
+  }
+
+  private void noteRole(String role) {
+    if (!role.isEmpty() && roles.size() < MAX_ROLES) {
+      roles.add(role);
     }
   }
 

@@ -74,7 +74,7 @@ public final class Palette {
 
   /**
    * The colour of a role, the same in every picture. Roles that accept writes are prominent,
-   * replicas are not.
+   * replicas are not. An unknown one is green, and {@link RoleColours} tells several of them apart.
    */
   public static String role(String role) {
     return switch (role.toLowerCase(Locale.ROOT)) {
@@ -91,11 +91,11 @@ public final class Palette {
   }
 
   /**
-   * The dashes of a white line within that of a role, which identify its colour in grey print. It is
+   * The dashes of a white line within that of a role, which identify this colour in grey print. It is
    * "" for the roles that their width or brightness identifies.
    */
-  public static String core(String role) {
-    return switch (role(role)) {
+  public static String core(String colour) {
+    return switch (colour) {
       case GREEN -> "none";
       case PURPLE -> "2 3";
       case BLUE -> "7 3";

@@ -1,6 +1,8 @@
 package dev.understudy.display.internal.scene;
 
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
+import dev.understudy.display.internal.markup.RoleColours;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -163,6 +165,13 @@ public record Scene(
   /** All epochs in which a node is, in order. */
   public List<Long> epochs() {
     return roles.stream().map(Role::epoch).distinct().sorted().toList();
+  }
+
+  public RoleColours colours() {
+    return new RoleColours(roles.stream()
+        .sorted(Comparator.comparingLong(Role::from))
+        .map(Role::name)
+        .toList());
   }
 
   public boolean isEmpty() {
