@@ -147,7 +147,9 @@ public abstract sealed class ReadableCluster permits BreakableCluster {
   /**
    * Sets how much of the trace is kept from now on, and lifts the bounds of a {@link #trace} in real
    * time. What was forgotten before does not come back. If calls were dropped since the last {@code
-   * keep(EVENTS)}, a check says "unknown" instead of "linearizable".
+   * keep(EVENTS)}, a check says "unknown" instead of "linearizable". {@code HASH} and {@code NOTHING}
+   * drop calls too. What was dropped before the last {@code keep(EVENTS)} counts as a warm-up, which
+   * no check sees, so give it keys of its own.
    */
   public void keep(Recorder.Keep much) {
     core.events.keep(much);
