@@ -6,6 +6,7 @@ import dev.understudy.chaos.Shrinking;
 import dev.understudy.chaos.StorylineRun;
 import dev.understudy.chaos.Subject;
 import dev.understudy.chaos.Violation;
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.chaos.internal.Unexpected;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.internal.PromiseText;
@@ -91,13 +92,19 @@ sealed interface Shrinkable {
       Stories.hear(schedule.seed(), cluster -> ChaosRun.tell(cluster, subject, schedule));
       try (Cluster cluster = Search.cluster(schedule.seed(), keep)) {
         ChaosRun.Result result = ChaosRun.in(cluster, subject, schedule);
-        return result.violation().map(violation -> {
-          String text = new dev.understudy.chaos.Report(subject, schedule, violation)
+        return result
+            .violation()
+            .map(
+                it -> new Broken(it, report(it), result.trace(), result.thrown().orElseThrow()));
+      }
+    }
+
+    private String report(Violation violation) {
+      return subject instanceof Examiner.Reporting own
+          ? own.report(whole, schedule, violation)
+          : new dev.understudy.chaos.Report(subject, schedule, violation)
               .shrunkFrom(whole, new Shrinking.Shrunk(schedule, violation, tries))
               .text();
-          return new Broken(violation, text, result.trace(), result.thrown().orElseThrow());
-        });
-      }
     }
 
     @Override

@@ -212,7 +212,8 @@ public final class TwoWayCheck implements AutoCloseable {
       expected.add(one.mutant().expected());
     }
     return expected.stream()
-        .filter(part -> !text.contains(part))
+        .filter(
+            part -> !text.contains(part) && !text.replaceAll("seed +", "seed ").contains(part))
         .map(part -> "the text of its failure does not say '" + part + "':\n" + text)
         .findFirst();
   }

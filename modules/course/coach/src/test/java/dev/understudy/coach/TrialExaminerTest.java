@@ -69,7 +69,7 @@ class TrialExaminerTest {
   void schedules() {
     Failure failure = replayed(crashes(Forgetful::new));
 
-    assertThat(failure.text()).contains("is not linearizable", "crash: a", "shrunk");
+    assertThat(failure.text()).contains("is not linearizable", "With seed 1, shrunk", "crash: a");
     assertThat(failure.picture()).contains("<svg");
     assertThat(Replays.replay(failure, crashes(Durable::new))).isEmpty();
   }

@@ -2,6 +2,7 @@ package dev.understudy.chaos;
 
 import dev.understudy.chaos.Chaos.Kind;
 import dev.understudy.chaos.StaleReadProbes.Probe;
+import dev.understudy.chaos.internal.Examiner;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.fault.Fault;
 import dev.understudy.cluster.trace.Recorder.Keep;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * A {@link Chaos} as a subject. Its schedules are shorter than those of {@link Swarm}, and have no
  * permanent faults, because the nodes need not be a protocol that gets by with a majority.
  */
-final class ChaosSubject implements Subject {
+final class ChaosSubject implements Subject, Examiner.Reporting {
   private static final int MOST_FAULTS = 4;
   private static final int MOST_SHRINKING_RUNS = 150;
   private static final Duration CLOSE = Duration.ofMillis(8);
@@ -135,18 +136,11 @@ final class ChaosSubject implements Subject {
     try (Cluster cluster = Cluster.simulated(small.seed())) {
       Violation broken =
           ChaosRun.in(cluster, this, small).violation().orElseThrow(BrokenRun::notRepeatable);
-      List<String> lines = new ArrayList<>();
-      if (small.steps().isEmpty()) {
-        lines.add("Seed " + small.seed() + " needs no fault and no action.");
-      } else {
-        int before = whole.schedule().steps().size();
-        int after = small.steps().size();
-        lines.add("Seed " + failing.seed()
-            + (after < before ? ", shrunk to " + after + " of its " + before + " steps:" : ":"));
-        lines.addAll(new Report(this, asPlayed(small), broken).steps());
-      }
+      String steps = small.steps().isEmpty()
+          ? "Seed " + small.seed() + " needs no fault and no action."
+          : "Seed " + failing.seed() + steps(failing, small, broken);
       return new BrokenRun(
-          String.join("\n", lines),
+          steps,
           broken,
           cluster.trace(),
           cluster.view(),
@@ -154,6 +148,22 @@ final class ChaosSubject implements Subject {
               .noneMatch(check ->
                   check.kind() != Kind.ALWAYS && check.promise().equals(broken.promise())));
     }
+  }
+
+  /** Unlike a {@link Report}, it has no number of nodes: the set-up starts all, however it is shrunk. */
+  @Override
+  public String report(Schedule whole, Schedule shrunk, Violation violation) {
+    return violation.words() + "\nWith seed " + whole.seed()
+        + (shrunk.steps().isEmpty()
+            ? ", this needs no fault and no action."
+            : steps(whole, shrunk, violation));
+  }
+
+  private String steps(Schedule whole, Schedule shrunk, Violation violation) {
+    int before = whole.steps().size();
+    int after = shrunk.steps().size();
+    return (after < before ? ", shrunk to " + after + " of its " + before + " steps:\n" : ":\n")
+        + String.join("\n", new Report(this, asPlayed(shrunk), violation).steps());
   }
 
   /** A fault that would outlast the schedule really lasts until all is healed. */

@@ -3,6 +3,7 @@ package dev.understudy.chaos.internal;
 import dev.understudy.chaos.Schedule;
 import dev.understudy.chaos.Storyline;
 import dev.understudy.chaos.Subject;
+import dev.understudy.chaos.Violation;
 import dev.understudy.cluster.Cluster;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -15,6 +16,12 @@ import java.util.function.LongFunction;
 public interface Examiner {
   /** JUnit stands between the judge and a search, so no parameter can carry it. */
   ThreadLocal<Examiner> OF_THREAD = new ThreadLocal<>();
+
+  /** A subject that words the report of a failure itself. */
+  interface Reporting {
+    /** Says how the shrunk version of a whole schedule has broken a promise. */
+    String report(Schedule whole, Schedule shrunk, Violation violation);
+  }
 
   /** False while it plays a run: a search inside a story is an ordinary one. */
   boolean isFree();

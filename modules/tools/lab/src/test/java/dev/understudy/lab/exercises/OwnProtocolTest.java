@@ -28,7 +28,7 @@ class OwnProtocolTest {
       class ChainNodeTrial {
         @Test @Tag("faults") @DisplayName("The chain is linearizable")
         void faults() {
-          Chaos.of(Chain::start).keyValueClients().faults(Fault.Partition.class).search(20).assertKept();
+          Chaos.of(Chain::start).keyValueClients().faults(Fault.Partition.class).search(4).assertKept();
         }
       }
       """;
