@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import dev.understudy.crdt.internal.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;

@@ -1,5 +1,6 @@
 package dev.understudy.crdt;
 
+import dev.understudy.crdt.internal.Values;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

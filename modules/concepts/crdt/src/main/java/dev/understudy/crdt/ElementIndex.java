@@ -108,7 +108,7 @@ final class ElementIndex<T> {
       T element;
       try {
         element = decodeChecked(text);
-      } catch (IllegalArgumentException cannotBeRead) {
+      } catch (RuntimeException cannotBeRead) { // also of its own equals, at a missing field
         return new Elements(set, byHash, repeated, toggled(unreadable, text, isPresent));
       }
       // Among equal texts only the first is shown, so at most one of the others changes its part.

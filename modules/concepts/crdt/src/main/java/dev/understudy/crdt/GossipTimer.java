@@ -2,6 +2,7 @@ package dev.understudy.crdt;
 
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.protocol.NodeAccess;
+import dev.understudy.crdt.internal.Values;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

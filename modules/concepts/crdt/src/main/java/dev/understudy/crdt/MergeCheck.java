@@ -1,6 +1,7 @@
 package dev.understudy.crdt;
 
 import dev.understudy.cluster.internal.MergeWarning;
+import dev.understudy.crdt.internal.Values;
 import java.util.Arrays;
 import java.util.function.BinaryOperator;
 

@@ -1,6 +1,7 @@
 package dev.understudy.crdt;
 
 import dev.understudy.cluster.protocol.PersistentCollection;
+import dev.understudy.crdt.internal.Tree;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.WithCluster;
+import dev.understudy.crdt.internal.Values;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

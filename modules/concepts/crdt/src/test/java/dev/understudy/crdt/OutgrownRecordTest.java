@@ -3,6 +3,7 @@ package dev.understudy.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.understudy.crdt.internal.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -24,6 +24,18 @@ class SharedSetScenarioTest extends WithCluster {
 
   record Tagged(Set<String> tags) {}
 
+  record Coded(String name, String code) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Coded coded && code.equals(coded.code);
+    }
+
+    @Override
+    public int hashCode() {
+      return code.hashCode();
+    }
+  }
+
   record Photo(byte[] pixels) {}
 
   record Counted(int number) {
@@ -124,6 +136,19 @@ class SharedSetScenarioTest extends WithCluster {
   }
 
   @Test
+  @DisplayName(
+      "An own equals decides what is replaced, and an element on which it throws blocks no other")
+  void ownEquals() {
+    var old = at("athens", OldItem.class);
+    var coded = at("athens", Coded.class);
+    cluster.await(old.add(new OldItem("without a code")));
+    cluster.await(coded.add(new Coded("bear", "B")));
+    cluster.await(coded.add(new Coded("teddy", "B")));
+    cluster.await(old.remove(new OldItem("without a code")));
+    assertThat(cluster.await(coded.elements())).map(Coded::name).containsExactly("teddy");
+  }
+
+  @Test
   @DisplayName("What a node could not save fails the call, and not the member")
   void unsavable() {
     var names = at("athens", String.class);
@@ -176,7 +201,8 @@ class SharedSetScenarioTest extends WithCluster {
   void cost() {
     cluster.crash("cyrene");
     var numbers = at("athens", Counted.class);
-    numbers.onChange(all -> all.contains(new Counted(0)));
+    List<Boolean> heard = new ArrayList<>();
+    numbers.onChange(all -> heard.add(all.contains(new Counted(0))));
     IntStream.range(0, 300).forEach(i -> numbers.add(new Counted(i)));
     settle();
     int before = Counted.MADE.get();
@@ -185,5 +211,6 @@ class SharedSetScenarioTest extends WithCluster {
     cluster.await(at("athens", Counted.class).remove(new Counted(7)));
     assertThat(cluster.await(numbers.elements()).size()).isEqualTo(300);
     assertThat(Counted.MADE.get() - before).isLessThan(60);
+    assertThat(heard).endsWith(true, true);
   }
 }

@@ -2,6 +2,7 @@ package dev.understudy.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.crdt.internal.Tree;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.understudy.crdt;
+package dev.understudy.crdt.internal;
 
 import dev.understudy.cluster.protocol.PersistentCollection;
 import java.lang.reflect.Array;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Compares, weighs and prints a user's values, also those with arrays. */
-final class Values {
+public final class Values {
   private static final int LETTERS_PER_PART = 64;
 
   @SuppressWarnings("UnnecessaryLambda") // a shared part remembers its sum for this very object
@@ -36,7 +36,7 @@ final class Values {
   private Values() {}
 
   /** True only if the contents certainly differ. Objects that have no {@code equals} never do. */
-  static boolean differ(Object one, Object other) {
+  public static boolean differ(Object one, Object other) {
     if (Objects.equals(one, other)) {
       return false;
     } else if (one == null || other == null) {
@@ -76,7 +76,7 @@ final class Values {
   }
 
   /** The number of parts in a value, however deep. */
-  static long weight(Object value) {
+  public static long weight(Object value) {
     if (value instanceof PersistentCollection shared) {
       return 1 + shared.sum(OF_ENTRY);
     }
@@ -88,7 +88,7 @@ final class Values {
   }
 
   /** Like {@code toString}, but in one line, and with the contents of arrays. */
-  static String text(Object value) {
+  public static String text(Object value) {
     String text = String.valueOf(value).replace('\n', ' ');
     boolean isArray = value != null && value.getClass().isArray();
     if (!isArray && (!text.contains("@") || partsOf(value).isEmpty())) {
@@ -98,7 +98,7 @@ final class Values {
         + partsOf(value).stream().map(Values::text).collect(Collectors.joining(", ", "[", "]"));
   }
 
-  static List<?> partsOf(Object value) {
+  public static List<?> partsOf(Object value) {
     return switch (value) {
       case null -> List.of();
       case Record _ ->

@@ -1,4 +1,4 @@
-package dev.understudy.crdt;
+package dev.understudy.crdt.internal;
 
 import java.util.List;
 import java.util.Map;
@@ -8,9 +8,9 @@ import java.util.function.ToLongBiFunction;
  * An immutable AVL tree; null is the empty one. A change copies only the path to its key, and shares
  * all other nodes with the old tree. A node is also the entry of its key.
  */
-final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> {
+public final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> {
   /** Gives the merged value of a key, or null to leave it out. A side without the key is null. */
-  interface Rule<K, V> {
+  public interface Rule<K, V> {
     V merge(K key, V here, V there);
   }
 
@@ -39,7 +39,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
   }
 
   /** Returns the tree of entries that are sorted by key. */
-  static <K extends Comparable<? super K>, V> Tree<K, V> of(List<Map.Entry<K, V>> entries) {
+  public static <K extends Comparable<? super K>, V> Tree<K, V> of(List<Map.Entry<K, V>> entries) {
     if (entries.isEmpty()) {
       return null;
     }
@@ -51,16 +51,16 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
         of(entries.subList(middle + 1, entries.size())));
   }
 
-  static int size(Tree<?, ?> tree) {
+  public static int size(Tree<?, ?> tree) {
     return tree == null ? 0 : tree.size;
   }
 
-  static int height(Tree<?, ?> tree) {
+  public static int height(Tree<?, ?> tree) {
     return tree == null ? 0 : tree.height;
   }
 
   /** Adds up a term for each entry. Each node remembers its sum, so only new ones take time. */
-  static long sum(Tree<?, ?> tree, ToLongBiFunction<Object, Object> term) {
+  public static long sum(Tree<?, ?> tree, ToLongBiFunction<Object, Object> term) {
     if (tree == null) {
       return 0;
     }
@@ -76,7 +76,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
   }
 
   /** Returns the node with this key, or null. */
-  static <K extends Comparable<? super K>, V> Tree<K, V> find(Tree<K, V> tree, K key) {
+  public static <K extends Comparable<? super K>, V> Tree<K, V> find(Tree<K, V> tree, K key) {
     Tree<K, V> node = tree;
     while (node != null) {
       int order = key.compareTo(node.key);
@@ -89,7 +89,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
   }
 
   /** Returns the first node after this key, or null. All nodes are after the key null. */
-  static <K extends Comparable<? super K>, V> Tree<K, V> after(Tree<K, V> tree, K key) {
+  public static <K extends Comparable<? super K>, V> Tree<K, V> after(Tree<K, V> tree, K key) {
     if (tree == null) {
       return null;
     } else if (key != null && tree.key.compareTo(key) <= 0) {
@@ -108,7 +108,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
    *     there} takes logarithmic time
    */
   @SuppressWarnings("ReferenceEquality") // a shared node needs no comparison
-  static <K extends Comparable<? super K>, V> Tree<K, V> merge(
+  public static <K extends Comparable<? super K>, V> Tree<K, V> merge(
       Tree<K, V> here, Tree<K, V> there, boolean visitsAll, Rule<K, V> rule) {
     if (here == there || (there == null && !visitsAll)) {
       return here;
@@ -141,7 +141,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
 
   /** True if both trees have the same keys and, if that is asked for, the same values. */
   @SuppressWarnings("ReferenceEquality") // a shared node needs no comparison
-  static boolean areEqual(Tree<?, ?> one, Tree<?, ?> other, boolean withValues) {
+  public static boolean areEqual(Tree<?, ?> one, Tree<?, ?> other, boolean withValues) {
     if (one == other || size(one) != size(other)) {
       return one == other;
     } else if (one.key.equals(other.key)) {
@@ -160,7 +160,7 @@ final class Tree<K extends Comparable<? super K>, V> implements Map.Entry<K, V> 
   }
 
   /** Returns the node that has so many nodes before it. */
-  Tree<K, V> at(int index) {
+  public Tree<K, V> at(int index) {
     Tree<K, V> node = this;
     for (int rest = index - size(left); rest != 0; ) {
       node = rest < 0 ? node.left : node.right;
