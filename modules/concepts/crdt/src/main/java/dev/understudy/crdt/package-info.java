@@ -39,7 +39,8 @@
  *       old value lacks gets its default. A value with an unknown field, or of another type, fails the
  *       calls that read or replace it, and {@code when}. Listeners hear nothing until it is gone, and a
  *       warning says so. The member still stores it and passes it on.
- *   <li>A map keeps each removed key, without its value.
+ *   <li>A map keeps each removed key, without its value. At about 60,000 small entries it reaches 16 MiB,
+ *       and its node warns. Between processes, lost changes of such a value are no longer repaired.
  *   <li>If a merge of your own is not idempotent or not commutative on the values at hand, a simulation
  *       logs one warning that shows them. Nothing checks that it is associative.
  * </ul>
