@@ -36,6 +36,7 @@ class SharedSetScenarioTest extends WithCluster {
     }
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // the mistake that a set refuses
   record Photo(byte[] pixels) {}
 
   record Counted(int number) {
