@@ -322,6 +322,27 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @DisplayName("A job needs no state machine, and its token rises over a restart")
+  void onlyAJob() throws InterruptedException {
+    BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+    long last = 0;
+    for (int start = 0; start < 2; start++) {
+      EmbeddedMember<?, ?> athens = member("athens").start(vertx).await();
+      athens
+          .singleton(
+              "job", Duration.ofSeconds(1), token -> _ -> Future.succeededFuture(tokens.add(token)))
+          .await();
+      long token = tokens.take();
+      assertThat(token).isGreaterThan(last);
+      athens.snapshot().await();
+      athens.close().await();
+      last = tokens.stream().reduce(token, Math::max);
+      tokens.clear();
+    }
+    assertThatThrownBy(() -> start(member("athens"))).hasMessageContaining("Nothing");
+  }
+
+  @Test
   @DisplayName("A wrong setting is named, and a start that fails leaves port and folder free")
   void refusals() {
     for (String list : List.of("", "athens", "athens=127.0.0.1:1,athens=127.0.0.1:2")) {
