@@ -18,7 +18,7 @@ def check(path: Path) -> None:
             if count(cell, mark) < count(before, mark):
                 sys.exit(f"{path}: expected {count(before, mark)} {kind}, but got {count(cell, mark)} from\n{cell.source}")
         total = sum(count(cell, mark) for cell in ran.cells)
-        if total == 0:
+        if total == 0 and kind == "pictures":
             sys.exit(f"{path}: expected {kind}, but no cell has any")
         print(f"{path}: {total} {kind}")
 

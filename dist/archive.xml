@@ -52,12 +52,15 @@
         <include>benchmarks/results/**</include>
         <include>benchmarks/sofajraft/**</include>
         <include>notebooks/**</include>
+        <include>starter/pom.xml</include>
+        <include>starter/README.md</include>
+        <include>starter/.gitignore</include>
+        <include>starter/src/**</include>
         <include>exercises/*/**</include>
         <include>exercises/README.md</include>
         <include>exercises/pom.xml</include>
         <!-- What the pages link to. The step archive of .ci/run finds a link that is dead. -->
         <include>CONTRIBUTING.md</include>
-        <include>.ci/consumer/**</include>
         <include>benchmarks/README.md</include>
         <include>benchmarks/src/main/java/**</include>
         <include>modules/README.md</include>

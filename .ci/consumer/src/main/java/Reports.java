@@ -6,7 +6,7 @@ import java.util.function.LongConsumer;
 /** Every instance deploys this, and one of them writes a report each second. */
 public record Reports(MemberBuilder builder, LongConsumer writeReport) implements Deployable {
   public Future<?> deploy(Context context) {
-    return builder.start(context.owner(), new Stock())
+    return builder.start(context.owner()) // or with your state machine
         .compose(member -> member.singleton("reports", Duration.ofSeconds(10), this::job));
   }
 

@@ -11,8 +11,8 @@ import java.util.List;
  * skip. A notebook, exercise, page or module is ours if the README of its folder lists it.
  */
 public final class OurFiles {
-  private static final List<String> FOLDERS =
-      List.of(".binder", ".ci", ".devcontainer", ".github", ".mvn", "benchmarks", "bom", "dist");
+  private static final List<String> FOLDERS = List.of(
+      ".binder", ".ci", ".devcontainer", ".github", ".mvn", "benchmarks", "bom", "dist", "starter");
   private static final List<String> PAGES =
       List.of("CHANGELOG.md", "CONTRIBUTING.md", "README.md", "SECURITY.md");
 

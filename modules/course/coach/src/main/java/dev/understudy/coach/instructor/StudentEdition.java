@@ -21,7 +21,6 @@ public final class StudentEdition {
   /** The parts of a project. Other files in its folder, such as submissions, are not copied. */
   public static final List<String> PARTS = List.of(
       ".binder",
-      ".ci/consumer", // the examples of the documents
       ".devcontainer",
       ".gitattributes",
       ".gitignore",
@@ -45,11 +44,13 @@ public final class StudentEdition {
       "mvnw.cmd",
       "notebooks",
       "pom.xml",
-      "repository"); // in an archive
+      "repository", // in an archive
+      "starter");
 
   /** The answers, finished capstones and stores, and the tests that need answers or the instructor's notes. */
   private static final String ANSWERS = "exercises/[^/]+/(solution|mutants|yours)|exercises/src"
       + "|exercises/[^/]+/tests/(?!\\.gitkeep$|SampleTest\\.java$).+" // the instructor's own
+      + "|starter/data[^/]*" // the orders of the teacher's own runs
       + "|notebooks/answers(\\.json)?|.*/(Schedules|\\w*PaymentCluster)Test\\.java"
       + "|modules/instruments/chaos/src/test/.*/store"; // its store passes six levels of P1
 
