@@ -45,15 +45,16 @@ class NotebooksTest {
   }
 
   /**
-   * The tour mostly waits for real time, so it runs next to the chapters. Those run in two halves,
+   * The tour and the service mostly wait for real time, so they run next to the chapters. Those run in two halves,
    * or the last ones would run alone, long after all other tests.
    */
   static Stream<List<Path>> chaptersAndTour() throws IOException {
-    Path tour = COURSE.resolve("tour.ipynb");
-    List<Path> chapters = notebooks().stream().filter(it -> !it.equals(tour)).toList();
+    List<Path> waiting =
+        List.of(COURSE.resolve("tour.ipynb"), COURSE.resolve("service-that-stays-up.ipynb"));
+    List<Path> chapters =
+        notebooks().stream().filter(it -> !waiting.contains(it)).toList();
     int half = chapters.size() / 2;
-    return Stream.of(
-        chapters.subList(0, half), chapters.subList(half, chapters.size()), List.of(tour));
+    return Stream.of(chapters.subList(0, half), chapters.subList(half, chapters.size()), waiting);
   }
 
   @ParameterizedTest(name = "{index}")
