@@ -24,11 +24,14 @@ import java.util.function.Consumer;
 public final class CourseSelection {
   private static final String PAGE = ".*\\.(md|ipynb)";
   private static final String FOR_SITE =
-      "(README|CHANGELOG|CONTRIBUTING|SECURITY)\\.md|(docs|notebooks|exercises|modules|benchmarks)/.*"
+      "(README|starter/README|CHANGELOG|CONTRIBUTING|SECURITY)\\.md|(docs|notebooks|exercises|modules|benchmarks)/.*"
           + "\\.(md|ipynb|json|(?i:svg|png|jpe?g|gif))";
   private static final String NOT_FOR_SITE =
       "(.*/)?(\\..*|target|node_modules|src)|docs/INSTRUCTOR\\.md"
           + "|notebooks/answers.*|exercises/[^/]+/(solution|mutants|hints|yours|tests)";
+
+  private static final String FOR_CONTRIBUTORS =
+      "CONTRIBUTING\\.md|benchmarks/README\\.md|docs/(ARCHITECTURE\\.md|RELEASING\\.md|adr/.*)";
 
   private final Path root;
   private final LeftOut leftOut;
@@ -110,7 +113,7 @@ public final class CourseSelection {
   /** Writes all that a site is made from into an empty folder. */
   public void writePages(Path copy) throws IOException {
     for (String name : namesIn(root, FOR_SITE, NOT_FOR_SITE)) {
-      if (keeps(name)) {
+      if (isOnSite(name)) {
         publish(name, copy);
       }
     }
@@ -118,11 +121,18 @@ public final class CourseSelection {
     for (String page : namesIn(copy, PAGE, NOT_FOR_SITE)) {
       for (String link : PageText.linksOf(copy.resolve(page))) {
         String name = name(copy, copy.resolve(page).resolveSibling(link).normalize());
-        if (keeps(name) && !Files.exists(copy.resolve(name)) && LinkedFiles.isPublic(root, name)) {
+        if (isOnSite(name)
+            && !Files.exists(copy.resolve(name))
+            && LinkedFiles.isPublic(root, name)) {
           publish(name, copy);
         }
       }
     }
+  }
+
+  /** A site with a selection of chapters is for one class, which needs no pages for contributors. */
+  private boolean isOnSite(String path) {
+    return keeps(path) && (leftOut.notebooks().isEmpty() || !path.matches(FOR_CONTRIBUTORS));
   }
 
   private void publish(String name, Path copy) throws IOException {
