@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code docs/API.md} is enough to write a program. */
 @Tag("checks")
@@ -57,10 +59,11 @@ class ApiPageTest {
         .containsEntry("Node.handlers", Set.of("dev.understudy.cluster.Handlers"));
   }
 
-  @Test
-  @DisplayName("The project that uses the library imports only listed classes")
-  void consumer() throws IOException {
-    try (Stream<Path> files = Files.walk(ROOT.resolve(".ci/consumer/src"))) {
+  @ParameterizedTest
+  @ValueSource(strings = {".ci/consumer/src", "starter/src"})
+  @DisplayName("The projects that use the library import only listed classes")
+  void consumer(String sources) throws IOException {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(sources))) {
       Set<String> imported = new TreeSet<>();
       for (Path file : files.filter(file -> file.toString().endsWith(".java")).toList()) {
         found("import (?:static )?" + ApiPage.OUR_CLASS, Files.readString(file))

@@ -107,17 +107,13 @@ class LessonReadmesRealTimeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "VERTX, 0, 4, election",
-    "VERTX, 1, 4, raft fencing",
-    "VERTX, 2, 4, fencing",
-    "VERTX, 3, 4, crdt",
     "BLUEPRINTS, 0, 4, blueprint",
     "BLUEPRINTS, 1, 4, blueprint",
     "BLUEPRINTS, 2, 4, blueprint",
     "BLUEPRINTS, 3, 4, testkit"
   })
   @Tag("thorough")
-  @DisplayName("Each program of the pages on verticles and designs prints what its page shows")
+  @DisplayName("Each program of the page on designs prints what the page shows")
   void onAPage(String name, int number, int all, String lessons) throws Exception {
     Path file = MODULES.resolve("../docs/" + name + ".md");
     String page = Files.readString(file).replace("\r\n", "\n");

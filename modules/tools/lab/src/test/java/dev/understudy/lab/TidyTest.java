@@ -217,9 +217,10 @@ class TidyTest {
     assertThat(unindented(test)).contains(unindented("int x;\n\n  x++;\n"));
     assertThat(unindented(test)).doesNotContain(unindented("int x;\n\n  x--;\n"));
 
-    List<String> tests = only("(modules|\\.ci)/.*/src/test/java/.*").values().stream()
-        .map(TidyTest::unindented)
-        .toList();
+    List<String> tests =
+        only("(modules|\\.ci)/.*/src/test/java/.*|starter/src/.*").values().stream()
+            .map(TidyTest::unindented)
+            .toList();
     for (String page : List.of("README.md", "docs/TESTING.md", "docs/NODES.md")) {
       assertThat(javaIn(page).map(TidyTest::unindented))
           .isNotEmpty()
@@ -230,7 +231,7 @@ class TidyTest {
   @Test
   @DisplayName("Each program of the library's page is a whole file of the consumer project")
   void programs() {
-    assertThat(javaIn("docs/LIBRARY.md"))
+    assertThat(Stream.of("docs/LIBRARY.md", "docs/TYPES.md").flatMap(TidyTest::javaIn))
         .isNotEmpty()
         .isSubsetOf(only("\\.ci/consumer/.*").values());
   }
@@ -239,7 +240,7 @@ class TidyTest {
   @DisplayName(
       "Each row of the library's table of changes has a test, and its third release is real")
   void changes() {
-    String page = FILES.get("docs/LIBRARY.md");
+    String page = FILES.get("docs/TYPES.md");
     String table = page.substring(page.indexOf("| To | Write |")).split("\n\n", -1)[0];
     String tests = String.join("", only(".*/DoubtsTest\\.java").values());
     assertThat(table.lines().skip(2))
@@ -248,7 +249,7 @@ class TidyTest {
             assertThat(tests).contains("\"To" + row.split("\\|", -1)[1].stripTrailing() + ":"));
     assertThat(unindented(FILES.get(".ci/consumer/src/main/java/third/Stock.java")))
         .contains(unindented(
-            page.substring(page.indexOf("### Writing an upgrade")).split("```\n", -1)[1]));
+            page.substring(page.indexOf("## Writing an upgrade")).split("```\n", -1)[1]));
   }
 
   private static Stream<String> javaIn(String document) {
