@@ -12,6 +12,8 @@ import dev.understudy.activeactive.HybridTime;
 import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
 import dev.understudy.blueprint.ActiveTickets.Ticket;
+import dev.understudy.blueprint.internal.MemoryLimit;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.blueprint.internal.WriteProgress;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Rejected;

@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
 import dev.understudy.blueprint.BlueprintBackups.Origin;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;

@@ -6,6 +6,7 @@ import dev.understudy.activeactive.Dot;
 import dev.understudy.activeactive.HybridTime;
 import dev.understudy.activeactive.Version;
 import dev.understudy.activeactive.VersionVector;
+import dev.understudy.blueprint.internal.SiblingText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

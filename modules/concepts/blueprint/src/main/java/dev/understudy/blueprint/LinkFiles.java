@@ -8,6 +8,7 @@ import dev.understudy.backup.Piece;
 import dev.understudy.backup.Point;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.internal.OwnerFile;
+import dev.understudy.blueprint.internal.ScratchDisk;
 import dev.understudy.launch.internal.Hashes;
 import dev.understudy.sim.internal.Blocking;
 import dev.understudy.storage.Commit;

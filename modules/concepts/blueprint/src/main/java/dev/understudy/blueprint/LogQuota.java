@@ -1,5 +1,7 @@
 package dev.understudy.blueprint;
 
+import dev.understudy.blueprint.internal.LogFootprint;
+import dev.understudy.blueprint.internal.MemoryLimit;
 import dev.understudy.cluster.ClientMessage.Busy;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;

@@ -1,5 +1,6 @@
 package dev.understudy.blueprint;
 
+import dev.understudy.blueprint.internal.LogFootprint;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Rejected;
 import dev.understudy.cluster.ClientMessage.Request;

@@ -5,6 +5,8 @@ import dev.understudy.backup.Point;
 import dev.understudy.backup.RefusedBackupException;
 import dev.understudy.backup.Restore;
 import dev.understudy.backup.Restored;
+import dev.understudy.blueprint.internal.ScratchDisk;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Envelope;
 import dev.understudy.launch.internal.Hashes;

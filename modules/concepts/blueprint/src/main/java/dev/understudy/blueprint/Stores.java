@@ -1,6 +1,7 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.blueprint.OwnState.MachineTypes;
+import dev.understudy.blueprint.internal.MemoryLimit;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.protocol.NodeAccess;

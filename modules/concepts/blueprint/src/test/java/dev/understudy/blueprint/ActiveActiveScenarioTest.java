@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.ConflictStrategy.LastWriterWins;
 import dev.understudy.activeactive.ConflictStrategy.Merge;
 import dev.understudy.activeactive.ConflictStrategy.Siblings;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;

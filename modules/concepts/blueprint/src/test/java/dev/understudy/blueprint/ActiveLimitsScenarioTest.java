@@ -10,6 +10,7 @@ import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Restore;
 import dev.understudy.blueprint.ActiveTickets.Ticket;
+import dev.understudy.blueprint.internal.MemoryLimit;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.Cluster;

@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ActiveActiveNode;
 import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.activeactive.Dot;
 import dev.understudy.activeactive.VersionVector;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.WithCluster;

@@ -9,6 +9,7 @@ import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Link;
 import dev.understudy.backup.Restore;
 import dev.understudy.backup.Verification;
+import dev.understudy.blueprint.internal.ScratchDisk;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;

@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.backup.BackupTarget;
 import dev.understudy.backup.DirectoryTarget;
 import dev.understudy.backup.Restore;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Outcome;

@@ -2,6 +2,7 @@ package dev.understudy.blueprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.understudy.blueprint.internal.ScratchDisk;
 import dev.understudy.storage.DiskFile;
 import io.vertx.core.buffer.Buffer;
 import java.util.Random;

@@ -3,6 +3,7 @@ package dev.understudy.blueprint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.activeactive.ConflictStrategy;
+import dev.understudy.blueprint.internal.SiblingText;
 import dev.understudy.cluster.Client;
 import dev.understudy.cluster.Outcome;
 import dev.understudy.cluster.Seen;

@@ -1,4 +1,4 @@
-package dev.understudy.blueprint;
+package dev.understudy.blueprint.internal;
 
 import dev.understudy.storage.Disk;
 import dev.understudy.storage.DiskFile;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Files in memory, for one backup or restore. It holds each byte once. A simulated disk also keeps what
  * a crash would leave, for which a full member has no room.
  */
-final class ScratchDisk implements Disk {
+public final class ScratchDisk implements Disk {
   private static final int PAGE_BYTES = 16 << 10;
 
   private static final class Content {

@@ -1,4 +1,4 @@
-package dev.understudy.blueprint;
+package dev.understudy.blueprint.internal;
 
 import dev.understudy.chaos.internal.Undecided;
 import dev.understudy.checker.History;
@@ -20,8 +20,8 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The clients of a {@link Trial}, which append and read, and remember what they were told. */
-final class Customers {
+/** The clients of a search, which append and read, and remember what they were told. */
+public final class Customers {
   private static final Duration INTERVAL = Duration.ofMillis(70);
   private static final int CALLS_PER_KEY = 12;
 
@@ -32,7 +32,7 @@ final class Customers {
   private int calls;
 
   /** Alice and bob ask the members in opposite orders, so they tend to find both of two leaders. */
-  Customers(Cluster cluster, boolean keepsHistory) {
+  public Customers(Cluster cluster, boolean keepsHistory) {
     this.cluster = cluster;
     if (keepsHistory) {
       cluster.listen(events::add);
@@ -44,7 +44,7 @@ final class Customers {
   }
 
   /** Lets an idle client call, and a little time pass. */
-  void step() {
+  public void step() {
     Client client = idle.poll();
     if (client != null) {
       String key = "k" + calls / CALLS_PER_KEY;
@@ -61,13 +61,13 @@ final class Customers {
   }
 
   /** Throws unless a write is acknowledged. */
-  void checkService(String promise) {
+  public void checkService(String promise) {
     Outcome<String> outcome = cluster.await(cluster.client("auditor").put("probe", "" + ++calls));
     InvariantBroken.unless(outcome.isOk(), promise, () -> "a write ends with " + outcome);
   }
 
   /** Throws unless each of these clients has a write acknowledged. They write at the same time. */
-  void checkService(String promise, List<Client> clients) {
+  public void checkService(String promise, List<Client> clients) {
     SortedMap<String, Future<Outcome<String>>> writes = new TreeMap<>();
     clients.forEach(client -> writes.put(client.self(), client.put(client.self(), "" + ++calls)));
     writes.forEach((client, write) -> {
@@ -78,7 +78,7 @@ final class Customers {
   }
 
   /** Throws unless every acknowledged write can be read. */
-  void checkDurability(String promise) {
+  public void checkDurability(String promise) {
     for (String key : List.copyOf(acknowledged.keySet())) {
       List<String> items = List.copyOf(acknowledged.get(key));
       Outcome<String> read = read(key);
@@ -95,7 +95,7 @@ final class Customers {
   }
 
   /** Reads every key, and throws unless all calls so far are linearizable. */
-  void checkHistory(String promise) {
+  public void checkHistory(String promise) {
     List.copyOf(acknowledged.keySet()).forEach(this::read);
     Verdict verdict = Linearizability.check(History.of(new Trace(0, events, 0)));
     Undecided.requireLinearizable(verdict, promise);

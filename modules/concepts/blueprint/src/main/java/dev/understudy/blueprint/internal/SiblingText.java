@@ -1,4 +1,4 @@
-package dev.understudy.blueprint;
+package dev.understudy.blueprint.internal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
  * The values of a key as one text, since a client gets one: {@code siblings(bear | rabbit)}. Inside
  * it, a backslash precedes each bar and backslash of a value. A single value is shown as it is.
  */
-final class SiblingText {
-  static final String PREFIX = "siblings(";
+public final class SiblingText {
+  public static final String PREFIX = "siblings(";
 
   private SiblingText() {}
 
   /** Null for no value. A merged or restored value that looks like siblings is a list of one. */
-  static String of(List<String> values) {
+  public static String of(List<String> values) {
     if (values.isEmpty()) {
       return null;
     }
@@ -27,7 +27,7 @@ final class SiblingText {
   }
 
   /** The reverse of {@link #of}. */
-  static List<String> parse(String text) {
+  public static List<String> parse(String text) {
     if (text == null || !text.startsWith(PREFIX)) {
       return text == null ? List.of() : List.of(text);
     }

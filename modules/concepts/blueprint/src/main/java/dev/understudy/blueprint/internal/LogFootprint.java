@@ -1,4 +1,4 @@
-package dev.understudy.blueprint;
+package dev.understudy.blueprint.internal;
 
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
@@ -17,9 +17,9 @@ import java.util.Set;
  * <p>A value that was put is the very text in its entry, and takes nothing more. But an append makes a
  * copy of the value, and a machine may keep a copy of each command, and makes its results. Each client's session keeps the last result.
  */
-final class LogFootprint {
+public final class LogFootprint {
   /** The objects around the texts of an entry. Those of a key or a session take about as much. */
-  static final int OBJECT_BYTES = 350;
+  public static final int OBJECT_BYTES = 350;
 
   private final ReplicatedStore store;
   private final boolean isMachine;
@@ -28,17 +28,17 @@ final class LogFootprint {
   private long maxResultBytes;
   private long bytes;
 
-  LogFootprint(ReplicatedStore store, boolean isMachine) {
+  public LogFootprint(ReplicatedStore store, boolean isMachine) {
     this.store = store;
     this.isMachine = isMachine;
   }
 
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 
   /** Counts a request that has just been applied, or was recognized as a retry. */
-  void add(Request request, Optional<Record> answer) {
+  public void add(Request request, Optional<Record> answer) {
     Command command = request.command();
     boolean isCopy = isMachine || copiedKeys.contains(command.key());
     long result = isCopy || command instanceof Command.Append ? bytesOf(answer) : 0;
@@ -61,7 +61,7 @@ final class LogFootprint {
   }
 
   /** What a request may add once it is applied, after other appends with this many characters. */
-  long forecast(Request request, long appendedBefore) {
+  public long forecast(Request request, long appendedBefore) {
     long result = isMachine ? maxResultBytes : 0;
     if (request.command() instanceof Command.Append append) {
       result = 2 * (store.lengthOf(append.key()) + appendedBefore);
