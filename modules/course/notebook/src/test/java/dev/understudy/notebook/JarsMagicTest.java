@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
@@ -35,7 +36,7 @@ class JarsMagicTest {
     return folder.resolve(file).toString().replace('\\', '/');
   }
 
-  /** Builds a jar whose class has a method {@code length} with this result. */
+  /** Builds a jar whose class has a method {@code length} with this result, and a newer source. */
   private static Path jar(String file, String type, int length) throws IOException {
     Path source = Files.writeString(
         folder.resolve(type + ".java"),
@@ -43,6 +44,9 @@ class JarsMagicTest {
             + "; } }");
     Files.createDirectories(folder.resolve(file).getParent());
     tool("javac", "-proc:none", "-d", name(type), source.toString());
+    Path copy = Files.copy(source, folder.resolve(type + "/own/" + type + ".java"));
+    Instant later = Files.getLastModifiedTime(source).toInstant().plus(Duration.ofHours(1));
+    Files.setLastModifiedTime(copy, FileTime.from(later));
     tool("jar", "cf", name(file), "-C", name(type), ".");
     return folder.resolve(file);
   }

@@ -50,6 +50,10 @@ public final class Libraries {
         throws IOException {
       List<JavaFileObject> files = new ArrayList<>();
       for (JavaFileObject file : super.list(place, packageName, kinds, recurses)) {
+        if (file.getKind() == JavaFileObject.Kind.SOURCE) {
+          continue; // a jar may have it next to its class, and the compiler would prefer it if
+          // newer
+        }
         if (hidden.isEmpty()
             || !hidden.contains(inferBinaryName(place, file).replaceFirst(".*[.$]", ""))) {
           files.add(file);
