@@ -15,11 +15,13 @@ import java.util.stream.Stream;
  * <p>If the members run {@code RaftServer} or {@code Replica}, a majority decides each change, one at
  * a time. Unless a majority works without the folder in question, the change waits for eight seconds
  * and fails with an {@link IllegalArgumentException}. After an {@link IllegalStateException} it may
- * still take effect, and can be repeated.
+ * still take effect, and can be repeated. With any other node the member that you call decides alone,
+ * unless you override {@code Node.decidingMembers}.
  *
  * <p>This decides who may connect. Who votes is for the protocol to decide: with Raft, call {@link
  * #remove} and {@link #replace} after {@code RaftAdmin.remove}, and {@code RaftAdmin.add} after
- * {@link #add} and {@link #replace}.
+ * {@link #add} and {@link #replace}. The two classes do not coordinate: never change the same member
+ * from two places at once, nor retire one voter's folder while you remove another voter.
  */
 public final class MemberList {
   private final Gate gate;

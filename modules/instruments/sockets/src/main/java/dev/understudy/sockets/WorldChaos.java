@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * route does not, because its router answers it with status 500. A process that exits or fails to
  * start is restarted with a backoff.
  *
+ * <p>In the report's table of requests, URIs that differ only in an id share a row. So do more than five
+ * routes after one prefix that get a status 4xx, and a success in that row hides them.
+ *
  * @param <S> what the set-up returns, and the promises look at
  */
 public final class WorldChaos<S> {
