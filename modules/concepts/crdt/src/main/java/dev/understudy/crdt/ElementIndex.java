@@ -37,9 +37,13 @@ final class ElementIndex<T> {
 
   /** Throws an {@link IllegalArgumentException} if an element cannot be read. */
   Set<T> elements(OrSet set) {
-    Elements elements = indexOf(set);
-    elements.unreadable.forEach(this::decodeChecked);
-    return elements;
+    checkReadable(set);
+    return indexOf(set);
+  }
+
+  /** Throws an {@link IllegalArgumentException} if an element cannot be read. */
+  void checkReadable(OrSet set) {
+    indexOf(set).unreadable.forEach(this::decodeChecked);
   }
 
   /** The texts in the set whose elements equal that of this text. */

@@ -53,11 +53,16 @@ public final class SharedSet<T> {
     });
   }
 
-  /** Removes an element, if this member has it. */
+  /** Removes an element, if this member has it. If it has only others that cannot be read, the call fails. */
   public Future<Void> remove(T element) {
     return set.write(() -> {
       String text = index.encode(element);
-      return (present, _, _) -> removal(present, text);
+      return (present, _, _) -> {
+        if (index.equalTexts(present, text).isEmpty()) {
+          index.checkReadable(present); // one that cannot be read may be the element
+        }
+        return removal(present, text);
+      };
     });
   }
 

@@ -175,6 +175,8 @@ class SharedSetScenarioTest extends WithCluster {
     settle();
     assertThat(waiting.cause()).hasMessageContainingAll("bear", "unknown field OldItem.count");
     assertThatThrownBy(() -> cluster.await(old.elements())).hasMessageContaining("OldItem.count");
+    assertThatThrownBy(() -> cluster.await(old.remove(new OldItem("bear"))))
+        .hasMessageContaining("OldItem.count");
     cluster.await(old.add(new OldItem("ball")));
     cluster.await(at("cyrene", Item.class).remove(BEAR));
     settle();
