@@ -2,7 +2,9 @@ package shop;
 
 import dev.understudy.raft.StateMachine;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The shop's state. Every instance has a copy, and applies the same commands in the same order. So
@@ -11,6 +13,9 @@ import java.util.TreeMap;
 public final class Orders implements StateMachine<Orders.Command, Integer, Orders.Books> {
   /** The comment of each command names its result. */
   public sealed interface Command {}
+
+  /** Adds to the stock, once for each id: how many of this toy there are now. */
+  public record Deliver(String id, String toy, int count) implements Command {}
 
   /** Sells one toy, once for each id: the order's number. */
   public record Place(String id, String toy) implements Command {}
@@ -27,22 +32,34 @@ public final class Orders implements StateMachine<Orders.Command, Integer, Order
   public record Order(int number, String toy) {}
 
   /** All that a snapshot must have. */
-  public record Books(Map<String, Integer> stock, Map<String, Order> orders) {}
+  public record Books(Map<String, Integer> stock, Map<String, Order> orders, Set<String> deliveries) {}
 
-  /** Members apply old commands to this again after a restart, so never change it for existing folders. */
-  static final Map<String, Integer> FIRST_STOCK = Map.of("bear", 100_000, "kite", 3);
-
-  private Map<String, Integer> stock = new TreeMap<>(FIRST_STOCK);
+  // Begin empty. After a restart, members apply the old commands to whatever stands here.
+  private Map<String, Integer> stock = new TreeMap<>();
   private Map<String, Order> orders = new TreeMap<>();
+  private Set<String> deliveries = new TreeSet<>(); // their ids
 
   @Override
   public Integer apply(Command command) {
     return switch (command) {
+      case Deliver(String id, String toy, int count) -> deliver(id, toy, count);
       case Place(String id, String toy) -> place(id, toy);
       case Find(String id) -> orders.containsKey(id) ? orders.get(id).number() : null;
       case Left(String toy) -> stock.getOrDefault(toy, 0);
       case Count _ -> orders.size();
     };
+  }
+
+  private int deliver(String id, String toy, int count) {
+    int present = stock.getOrDefault(toy, 0);
+    if (deliveries.contains(id)) {
+      return present;
+    }
+    if (count > Integer.MAX_VALUE - present) {
+      throw new IllegalArgumentException("there is no room for " + count + " more");
+    }
+    deliveries.add(id);
+    return stock.merge(toy, count, Integer::sum);
   }
 
   private int place(String id, String toy) {
@@ -69,12 +86,13 @@ public final class Orders implements StateMachine<Orders.Command, Integer, Order
 
   @Override
   public Books snapshot() {
-    return new Books(stock, orders);
+    return new Books(stock, orders, deliveries);
   }
 
   @Override
   public void restore(Books books) {
     stock = new TreeMap<>(books.stock());
     orders = new TreeMap<>(books.orders());
+    deliveries = new TreeSet<>(books.deliveries());
   }
 }

@@ -25,7 +25,9 @@ public final class Shop extends VerticleBase {
   public Future<?> start() {
     return join().compose(_ -> vertx.createHttpServer()
         .requestHandler(this::onRequest)
-        .listen(settings.httpPort(), settings.httpHost()));
+        .listen(settings.httpPort(), settings.httpHost())
+        .recover(cause -> Future.failedFuture(
+            "cannot answer HTTP at port " + settings.httpPort() + ": " + cause.getMessage())));
   }
 
   private Future<Void> join() {
@@ -44,23 +46,45 @@ public final class Shop extends VerticleBase {
   }
 
   private void onRequest(HttpServerRequest request) {
-    String id = request.getParam("id", "");
-    String toy = request.getParam("toy", "");
+    try {
+      route(request);
+    } catch (IllegalArgumentException wrong) {
+      end(request, 400, wrong.getMessage());
+    }
+  }
+
+  private void route(HttpServerRequest request) {
     switch (request.method() + " " + request.path()) {
-      case "PUT /order" -> {
-        if (id.isEmpty() || toy.isEmpty()) {
-          end(request, 400, "choose an id and a toy, as in /order?id=alice-1&toy=bear");
-        } else {
-          answer(request, member.submit(new Orders.Place(id, toy)));
-        }
-      }
-      case "GET /order" -> answer(request, member.submit(new Orders.Find(id)));
-      case "GET /stock" -> answer(request, member.submit(new Orders.Left(toy)));
+      case "PUT /delivery" ->
+        submit(request, new Orders.Deliver(word(request, "id"), word(request, "toy"), count(request)));
+      case "PUT /order" -> submit(request, new Orders.Place(word(request, "id"), word(request, "toy")));
+      case "GET /order" -> submit(request, new Orders.Find(word(request, "id")));
+      case "GET /stock" -> submit(request, new Orders.Left(word(request, "toy")));
       case "GET /ready" -> end(request, member.status().isReady() ? 200 : 503, member.status().leader());
       case "GET /report" -> answer(request, vertx.executeBlocking(settings.database()::report));
       case "POST /backup" -> answer(request, backUp());
       default -> end(request, 404, "the README lists the requests");
     }
+  }
+
+  private static String word(HttpServerRequest request, String name) {
+    return parameter(request, name, "[\\p{L}\\p{N}_-]{1,64}", "1 to 64 letters, digits, _ or -");
+  }
+
+  private static int count(HttpServerRequest request) {
+    return Integer.parseInt(parameter(request, "count", "[1-9][0-9]{0,5}", "1 to 999999"));
+  }
+
+  private static String parameter(HttpServerRequest request, String name, String pattern, String expected) {
+    String value = request.params(true).get(name); // true: a semicolon does not end the value
+    if (value == null || !value.matches(pattern)) {
+      throw new IllegalArgumentException("give the parameter " + name + ": " + expected);
+    }
+    return value;
+  }
+
+  private void submit(HttpServerRequest request, Command command) {
+    answer(request, member.submit(command));
   }
 
   private Future<Path> backUp() {
@@ -74,15 +98,15 @@ public final class Shop extends VerticleBase {
   private static void answer(HttpServerRequest request, Future<?> result) {
     result.onComplete(
         value -> end(request, value == null ? 404 : 200, value == null ? "there is none" : value),
-        cause -> end(request, statusOf(cause), cause.getMessage()));
+        cause -> fail(request, cause));
   }
 
-  private static int statusOf(Throwable cause) {
-    return switch (cause) {
-      case MachineRefusedException _ -> 409; // Orders has said no
-      case RefusedException _ -> 503; // it has not happened
-      default -> 504; // it may have happened: send the same request again, to any instance
-    };
+  private static void fail(HttpServerRequest request, Throwable cause) {
+    switch (cause) {
+      case MachineRefusedException _ -> end(request, 409, cause.getCause().getMessage()); // Orders said no
+      case RefusedException _ -> end(request, 503, cause.getMessage()); // it has not happened
+      default -> end(request, 504, cause.getMessage()); // it may have happened: send it again
+    }
   }
 
   private static void end(HttpServerRequest request, int status, Object body) {

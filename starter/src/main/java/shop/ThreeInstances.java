@@ -29,7 +29,7 @@ public final class ThreeInstances implements AutoCloseable {
   private final Server h2;
   private final Database database;
   private final Map<String, Process> processes = new ConcurrentHashMap<>();
-  private boolean isClosed;
+  private volatile boolean isClosed;
 
   /** Starts the database. The instances answer HTTP at this port and the next two. */
   ThreeInstances(Path data, int firstPort) throws SQLException {
@@ -52,20 +52,24 @@ public final class ThreeInstances implements AutoCloseable {
       var refusal = new CompletableFuture<String>();
       NAMES.forEach(name -> Thread.startVirtualThread(() -> shop.supervise(name, refusal)));
       System.err.println(refusal.join() + " cannot run, for the reason above");
+    } catch (IllegalArgumentException refused) {
+      System.err.println(refused.getMessage());
     }
     System.exit(1);
   }
 
   private void supervise(String name, CompletableFuture<String> refusal) {
     try {
-      while (start(name).waitFor() != Main.CANNOT_RUN) {
+      while (start(name).waitFor() != Main.CANNOT_RUN && !isClosed) {
         IO.println(name + " has ended, and restarts in " + RESTART_DELAY.toSeconds() + " s");
         Thread.sleep(RESTART_DELAY);
       }
     } catch (InterruptedException | RuntimeException ended) {
       System.err.println(ended.getMessage());
     }
-    refusal.complete(name);
+    if (!isClosed) {
+      refusal.complete(name);
+    }
   }
 
   /** Fills the empty folders of all instances with a backup. */

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shop as three real processes. */
 class KillRealTimeTest {
+  private static final int BEARS = 900_000;
+
   private final Map<String, String> acknowledged = new ConcurrentHashMap<>(); // numbers, by id
   private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isOpen = new AtomicBoolean(true);
@@ -44,6 +46,8 @@ class KillRealTimeTest {
 
   private String killTheLeaderUnderLoad(ThreeInstances shop, Customer customer) {
     NAMES.forEach(name -> customer.get(name, "GET /ready"));
+    customer.get("athens", "PUT /delivery?id=monday&toy=bear&count=" + BEARS);
+    assertEquals(400, customer.send("athens", order("a;b")).status());
     try (var customers = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         NAMES.forEach(name -> customers.execute(() -> keepOrdering(customer, name)));
@@ -78,7 +82,7 @@ class KillRealTimeTest {
   private void assertHasEachOrderOnce(Customer customer, String instance) {
     acknowledged.forEach(
         (id, number) -> assertEquals(number, customer.get(instance, "GET /order?id=" + id)));
-    int left = Orders.FIRST_STOCK.get("bear") - acknowledged.size();
+    int left = BEARS - acknowledged.size();
     assertEquals(String.valueOf(left), customer.get(instance, "GET /stock?toy=bear"));
   }
 

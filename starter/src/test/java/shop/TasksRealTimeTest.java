@@ -30,6 +30,7 @@ class TasksRealTimeTest {
     deployments = NAMES.stream()
         .map(name -> vertx.deployVerticle(new Shop(Settings.of(shop.variables(name)))).await())
         .toList();
+    customer.get("athens", "PUT /delivery?id=monday&toy=kite&count=3");
   }
 
   @AfterEach
@@ -39,13 +40,14 @@ class TasksRealTimeTest {
   }
 
   @Test
-  void task1ADeliveryCountsOnce() {
+  void task1EachToyHasItsSales() {
+    assertEquals("0", customer.get("cyrene", "GET /sold?toy=kite"));
     for (String instance : NAMES) {
-      assertEquals("8", customer.get(instance, "PUT /delivery?id=monday&toy=kite&count=5"));
+      customer.get(instance, "PUT /order?id=alice-1&toy=kite");
     }
-    assertEquals("10", customer.get("athens", "PUT /delivery?id=tuesday&toy=kite&count=2"));
-    assertEquals(400, customer.ask("athens", "PUT /delivery?id=theft&toy=kite&count=-1").status());
-    assertEquals("10", customer.get("cyrene", "GET /stock?toy=kite"));
+    customer.get("athens", "PUT /order?id=bob-1&toy=kite");
+    assertEquals("2", customer.get("cyrene", "GET /sold?toy=kite"));
+    assertEquals("0", customer.get("cyrene", "GET /sold?toy=bear"));
   }
 
   @Test
