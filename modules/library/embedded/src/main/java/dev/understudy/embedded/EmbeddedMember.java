@@ -165,7 +165,13 @@ public final class EmbeddedMember<C, R> implements MeterBinder {
     return covered(started.compose(running -> end));
   }
 
-  /** Registers its meters, in place of those of an earlier start. */
+  /**
+   * Registers its meters, in place of those of an earlier start. The gauges under {@code
+   * understudy.replica} are {@code up}, {@code ready}, {@code leading}, {@code epoch} (the term),
+   * {@code log.last.index}, {@code log.applied.index}, {@code warnings}, and on the leader {@code
+   * follower.lag.entries}. The counters are {@code understudy.client.operations} and {@code
+   * understudy.dropped.messages}.
+   */
   @Override
   public void bindTo(MeterRegistry registry) {
     Tags tags = Tags.of("cluster", me.cluster().protocol(), "node", me.name());
