@@ -67,6 +67,7 @@
         <include>modules/*/*/*.md</include>
         <include>modules/*/*/src/main/**/*.java</include>
         <include>modules/course/coach/src/main/resources/**/allowed.txt</include>
+        <include>modules/**/example/chain/*.java</include>
         <include>modules/**/NodesPageScenarioTest.java</include>
         <include>modules/**/OrdersChaosTest.java</include>
         <include>modules/**/OwnNodeExampleTest.java</include>

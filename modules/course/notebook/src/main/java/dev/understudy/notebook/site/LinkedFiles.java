@@ -21,6 +21,7 @@ public final class LinkedFiles {
       + "|starter/(README\\.md|pom\\.xml|src/[\\w/]+\\.java)"
       + "|modules/[\\w/-]+/(PROMISES\\.md|src/main/[\\w/-]+(\\.java|/allowed\\.txt))"
       + "|modules/[\\w/-]+/src/test/java/dev/understudy/\\w+/\\w+(Example|Chaos|Scenario)Test\\.java"
+      + "|modules/instruments/chaos/src/test/java/example/chain/\\w+\\.java"
       + "|exercises/[^/]+/(POST-MORTEM\\.md|(suite|given|parts)/\\w+\\.java|tests/SampleTest\\.java)";
 
   private final Course course;
