@@ -97,6 +97,9 @@ final class DrillPlay {
     List<Long> lags = failure == Failure.SKEW ? List.of() : fallBehind();
     List<Long> faults = begin(faultsOf(failure));
     lags.forEach(cluster::end);
+    if (failure == Failure.PAUSE && faults.size() > 1) {
+      endAtRestart(faults.getFirst());
+    }
     load.runFor(drill.faultTime());
     faults.forEach(cluster::end);
     load.runFor(RETURN);
@@ -123,6 +126,15 @@ final class DrillPlay {
       return List.of(pause);
     }
     return List.of(new Fault.OneWay(sites.others, List.of(sites.victim)), pause);
+  }
+
+  /** A fence of the user's may reboot the paused leader too, which then hears again. */
+  private void endAtRestart(long deafness) {
+    cluster.listen(event -> {
+      if (event instanceof TraceEvent.Started started && started.node().equals(sites.victim)) {
+        cluster.end(deafness);
+      }
+    });
   }
 
   // Catastrophes

@@ -14,6 +14,7 @@ import dev.understudy.fencing.Fence.Stop;
 import dev.understudy.fencing.Fence.Stopped;
 import dev.understudy.fencing.FenceMethod;
 import dev.understudy.fencing.FencedStorage;
+import dev.understudy.fencing.PowerSwitch;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,30 @@ class OwnFenceScenarioTest {
   void drill() {
     assertThat(overwrittenInDrill(OPEN)).isPositive();
     assertThat(overwrittenInDrill(FENCED)).isZero();
+  }
+
+  /** STONITH under another name. */
+  private record Hypervisor(String node) implements FenceMethod {
+    @Override
+    public List<String> suspects(List<String> silent) {
+      return silent;
+    }
+
+    @Override
+    public Node newNode(Cluster cluster) {
+      return PowerSwitch.oncePerOrder(
+          Duration.ZERO, name -> cluster.reboot(name, Duration.ofMillis(500)));
+    }
+  }
+
+  @Test
+  @DisplayName("A paused leader that the user's fence has rebooted is no longer deaf")
+  void rebooted() {
+    try (Cluster cluster = Cluster.simulated(1)) {
+      var drill = BlueprintDrill.of(OPEN.withFence(new Hypervisor("hypervisor")), Failure.PAUSE)
+          .withFaultTime(Duration.ofSeconds(4));
+      assertThat(drill.play(cluster).rto()).isLessThan(Duration.ofSeconds(2));
+    }
   }
 
   private static int overwrittenInDrill(Blueprint design) {
