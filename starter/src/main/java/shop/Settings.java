@@ -5,7 +5,7 @@ import dev.understudy.embedded.MemberBuilder;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What one instance needs to know. The README lists its variables. */
+/** The settings of one instance. The README lists their environment variables. */
 public record Settings(
     MemberBuilder member, String httpHost, int httpPort, Database database, Path backups) {
 
