@@ -34,6 +34,7 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Every benchmark of the simulator runs and measures something")
   void simulator() throws RunnerException {
     assertThat(run("SimulatorBenchmark"))
@@ -42,6 +43,7 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("What recording costs is told of each story, with nothing, the hash and every event")
   void recording() throws RunnerException {
     assertThat(run("RecordingBenchmark"))

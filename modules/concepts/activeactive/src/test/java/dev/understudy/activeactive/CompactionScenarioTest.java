@@ -12,6 +12,7 @@ import dev.understudy.cluster.trace.Recorder;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +58,7 @@ class CompactionScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("thorough")
   @DisplayName("Memory and disk follow the data, and a node that was away still gets a delete")
   void followsTheData(Strategy strategy) {
     start(strategy);

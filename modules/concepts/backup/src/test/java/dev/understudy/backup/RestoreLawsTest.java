@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +62,7 @@ class RestoreLawsTest {
   private final Map<String, Integer> seen = new TreeMap<>();
 
   @Test
+  @Tag("thorough")
   @DisplayName("B3: a restore gives the state of that time or index, or names what it can give")
   void stores() {
     for (int seed = 1; seed <= SEEDS; seed++) {

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,6 +70,7 @@ class VaultCrashChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("B1, B5: every link can be restored, and no commit of a reported backup is lost")
   void vault() {
     search(SEEDS, VaultCrashChaosTest::runJobs);
@@ -183,6 +185,7 @@ class VaultCrashChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "B1: interrupted restores leave the whole store, or a place that the next one accepts")
   void restore() {

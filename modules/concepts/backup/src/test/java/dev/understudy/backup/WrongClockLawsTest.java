@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commits and backups, one per hour, of which some are dated by a wrong clock. */
@@ -62,6 +63,7 @@ class WrongClockLawsTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("B3: after a wrong clock a restore to a time is right or refused")
   void rightOrRefused() {
     int doubts = 0;

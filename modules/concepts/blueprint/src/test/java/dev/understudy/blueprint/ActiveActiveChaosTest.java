@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,6 +35,7 @@ class ActiveActiveChaosTest {
 
   @ParameterizedTest
   @MethodSource("dev.understudy.blueprint.ActiveActiveScenarioTest#strategies")
+  @Tag("thorough")
   @DisplayName("A write is applied once if it is ok, never if it fails, and otherwise at most once")
   void atMostOnce(ConflictStrategy conflicts) {
     hasContexts = !(conflicts instanceof LastWriterWins);

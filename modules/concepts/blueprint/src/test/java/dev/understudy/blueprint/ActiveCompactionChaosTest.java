@@ -32,6 +32,7 @@ class ActiveCompactionChaosTest {
   private int crashesInSnapshot;
 
   @Test
+  @Tag("thorough")
   @DisplayName("Faults during compactions lose no acknowledged write, and the members converge")
   void oneSeed() {
     play(1);

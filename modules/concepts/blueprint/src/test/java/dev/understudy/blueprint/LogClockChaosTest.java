@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +152,7 @@ class LogClockChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("With right clocks no time is refused, and with one wrong clock none is wrong")
   void search() {
     int refused = 0;

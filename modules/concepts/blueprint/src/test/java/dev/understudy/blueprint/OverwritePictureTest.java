@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class OverwritePictureTest {
   @Test
+  @Tag("thorough")
   @DisplayName("The picture of an overwritten storage highlights the old leader's late checkpoint")
   void lease() {
     Blueprint design = new Combination("quorum", "bully", "lease").blueprint();

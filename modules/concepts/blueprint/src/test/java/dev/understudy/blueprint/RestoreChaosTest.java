@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,6 +37,7 @@ class RestoreChaosTest {
 
   @ParameterizedTest
   @EnumSource(names = {"KEYS", "MACHINE"})
+  @Tag("thorough")
   @DisplayName(
       "Each restored state is the one that the cluster had at the point that was asked for")
   void search(Diary diary) {

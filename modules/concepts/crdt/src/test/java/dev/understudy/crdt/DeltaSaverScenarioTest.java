@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class DeltaSaverScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Ten times the items allocate about ten times the bytes, on three simulated disks")
   void growth() {
     allocatedBy(20); // loads the classes

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class ElectionCostTest {
 
   @ParameterizedTest
   @CsvSource({"5, 2, 10", "5, 240, 10", "20, 2, 2", "20, 240, 2", "60, 100, 1"})
+  @Tag("thorough")
   @DisplayName("A start and each change of coordinator cost about n² messages, and repeat no role")
   void aboutSquare(int nodes, int latencyMillis, int seeds) {
     for (int seed = 1; seed <= seeds; seed++) {
@@ -48,6 +50,7 @@ class ElectionCostTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A candidate that has to ask again does not report its role again")
   void asksAgain() {
     for (Supplier<Node> node :

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When the members of an application encode and decode its values. */
@@ -91,6 +92,7 @@ class EncodingWorkScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The leader applies a command as it was sent, whatever isReadOnly did to its copy")
   void asSent() {
     start(1000);
@@ -113,6 +115,7 @@ class EncodingWorkScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Members take their snapshots at different entries, and none later than it was told")
   void staggered() {
     start(64);

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -174,6 +175,7 @@ class LargeSnapshotScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Members whose snapshots are due at the same entry take them one after the other")
   void turns() {
     start(43, OPTIONS.withSnapshotBytes(6 << 20));

@@ -497,6 +497,7 @@ class ReadBackScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("One hidden value in a large state is found by the first snapshot")
   void large() {
     class Many extends Users {

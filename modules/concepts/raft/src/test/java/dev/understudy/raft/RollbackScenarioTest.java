@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings({"SameNameButDifferent", "UnusedVariable"
@@ -213,6 +214,7 @@ class RollbackScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("What a rollback holds back reaches a new member and a backup")
   void heldBack() {
     for (boolean hasSnapshot : List.of(false, true)) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -95,6 +96,7 @@ class SnapshotThreadRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Only codecs and constructors leave the event loop, and only if the class asks")
   void threads() {
     assertThat(offTheEventLoop(false)).isEmpty();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +60,7 @@ class WithdrawalChaosTest {
 
   @ParameterizedTest(name = "snapshots on another thread: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("thorough")
   @DisplayName("With crashes and partitions, all members have exactly the commands that succeeded")
   void agreement(boolean isCopied) {
     long withdrawn = 0;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,7 @@ class AllowListTest {
       assertThat(this).extracting("class.classLoader");       | extracting(java.lang.String)
       net.jqwik.api.Arbitraries.forType(Formatter.class);     | Arbitraries.forType(
       """)
+  @Tag("thorough")
   void aUseOutsideTheListIsRefusedByItsName(String code, String name) {
     assertRefused(withMethod(code), name);
   }

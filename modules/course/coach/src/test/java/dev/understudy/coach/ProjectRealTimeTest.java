@@ -41,6 +41,7 @@ class ProjectRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   void anExceptionGetsItsLine() throws InterruptedException {
     SuiteVerdict verdict = judge(TinyProject.in(folder), "return number / (number - number);");
     assertThat(verdict.firstFailure().orElseThrow().failure().orElseThrow().place())
@@ -101,6 +102,7 @@ class ProjectRealTimeTest {
       static final java.util.function.Supplier<Object> NEW = () -> new Object(); |
       java.util.Random seeded = new java.util.Random(7);                    |
       """)
+  @Tag("thorough")
   void nodesShareNothingAndStayInTheirWorld(String member, String problem) {
     String source = TinyExercise.with("return 0; } " + member + " void unused() {");
     List<String> problems =

@@ -40,6 +40,7 @@ class RepeatingRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A false assert fails a run and its replay, and costs no points")
   void asserts() throws InterruptedException {
     String text = TinyExercise.with("assert number < 4 : \"too big\"; return 2 * number;");

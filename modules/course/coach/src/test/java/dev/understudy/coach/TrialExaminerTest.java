@@ -65,6 +65,7 @@ class TrialExaminerTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A search in a suite fails with a shrunk run, whose replay holds after a repair")
   void schedules() {
     Failure failure = replayed(crashes(Forgetful::new));
@@ -89,6 +90,7 @@ class TrialExaminerTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A search plays the secret seeds after its own, unless it only counts failures")
   void secretSeeds() {
     List<Long> played = new ArrayList<>();

@@ -37,6 +37,7 @@ class UnderChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A failure under chaos is reported in words, with the few steps that cause it")
   void told() {
     Subject subject = new Called(() -> false);
@@ -56,6 +57,7 @@ class UnderChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The report shows the shrunk run, and the seed reproduces the same text")
   void shown() {
     TrialFailure failure = failure(new Called(() -> false));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 public class CellEngineTest {
@@ -337,6 +338,7 @@ public class CellEngineTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "Inspection shows our Javadoc: of a class, a constant, and each overload of a method")
   void javadoc() {

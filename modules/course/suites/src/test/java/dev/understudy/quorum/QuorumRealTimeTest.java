@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class QuorumRealTimeTest {
   @Test
+  @Tag("thorough")
   @DisplayName(
       "In real time too a read meets every acknowledged write, with all nodes and without one")
   void meets() {

@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ class BackupBrokenTwinTest {
 
   @ParameterizedTest
   @MethodSource("twins")
+  @Tag("thorough")
   @DisplayName("B1 to B7: without its rule, each promise breaks within a hundred random runs")
   void random(BackupTwin twin, String promise) {
     boolean isBroken = LongStream.range(0, RUNS)

@@ -7,12 +7,14 @@ import dev.understudy.zoo.backup.BackupStep;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BackupChaosTest {
   private static final int RUNS = 60;
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "B1 to B7 hold during random backups, restores, retentions, power failures and damage")
   void randomRuns() {

@@ -14,6 +14,7 @@ import dev.understudy.zoo.quorum.NewestByArrival;
 import dev.understudy.zoo.quorum.chaos.QuorumSubject;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QuorumBrokenTwinTest {
@@ -32,6 +33,7 @@ class QuorumBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("What catches a twin shrinks to a few steps that replay")
   void replaysShrunk() {
     Subject subject = QuorumSubject.majorities("twin", NewestByArrival::new);

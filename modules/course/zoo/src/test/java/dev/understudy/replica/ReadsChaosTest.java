@@ -20,6 +20,7 @@ class ReadsChaosTest {
   @EnumSource(
       value = Mode.class,
       names = {"QUORUM", "ASYNC"})
+  @Tag("thorough")
   @DisplayName("V1 to V3 Under all faults readers find what they have seen, no answer is older"
       + " than it says, and only committed values are returned")
   void promisesHold(Mode mode) {

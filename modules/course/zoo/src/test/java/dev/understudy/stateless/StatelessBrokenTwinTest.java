@@ -53,6 +53,7 @@ class StatelessBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("X5 Where the silent is trusted, it gets its share of the requests for ever")
   void trustsTheSilent() {
     int most = served(() -> new LoadBalancer(StatelessStage.POOL)).stream()

@@ -10,6 +10,7 @@ import dev.understudy.chaos.hunt.Quarry;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HuntTest {
@@ -82,6 +83,7 @@ class HuntTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("How many hunt at once makes no difference")
   void threads() {
     List<Exhibit> some =

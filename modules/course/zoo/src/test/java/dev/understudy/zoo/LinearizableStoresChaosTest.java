@@ -69,6 +69,7 @@ class LinearizableStoresChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Quorums are linearizable registers if a read repairs first, and otherwise not")
   void quorumsAreLinearizable() {
     Rules rules = Rules.of(3, 2, 2);

@@ -54,6 +54,7 @@ class ZooTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("M4 A canary that fails every hundredth seed is reported with just these seeds")
   void canary() {
     assertThat(Canary.planted())

@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class EntranceScenarioTest extends EntranceContract {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("thorough")
   @DisplayName("A long chain of calls is no loop: it ends without pauses, and overflows no stack")
   void longChain(boolean closes) {
     Future<String> chain = neverDone();

@@ -37,6 +37,7 @@ class LocalDiskRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Whenever it crashes: what was said is on the disk, and nothing is there twice")
   void crashes() {
     try (Cluster cluster = Cluster.local(folder)) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -195,6 +196,7 @@ class RolesRealTimeTest extends RolesContract {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A listener that waits for the caller delays one wait for a leader, and draws a warning")
   void blockedListener() {

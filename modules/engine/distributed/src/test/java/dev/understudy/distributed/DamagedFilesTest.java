@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class DamagedFilesTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A member refuses its own damaged identity, and nobody else reads it")
   void identity() throws IOException {
     IdentityFile.write(folder, folders.get(0));
@@ -112,6 +114,7 @@ class DamagedFilesTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Commands refuse a damaged cluster file, and it ends no running member")
   void clusterFile() throws IOException {
     ClusterFile founded = list.following(folders.get(0).cluster());

@@ -64,6 +64,7 @@ class MemberChangesChaosTest {
 
   @ParameterizedTest
   @EnumSource(names = {"REPLICATION", "LIST_ONLY"})
+  @Tag("thorough")
   @DisplayName("If the member that is asked decides alone, some seed ends the cluster for good")
   void withoutTheMajority(Kind kind) {
     assertThatThrownBy(

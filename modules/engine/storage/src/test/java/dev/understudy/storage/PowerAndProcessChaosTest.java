@@ -299,6 +299,7 @@ class PowerAndProcessChaosTest {
 
   @ParameterizedTest(name = "out of order: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("thorough")
   @DisplayName("S1, S2: so does a journal with snapshots")
   void snapshots(boolean reorders) {
     search(Snapshotted::new, reorders);

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -103,6 +104,7 @@ class SingletonJobChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("An instance never runs two copies, no overlap is silent, and one runs in the end")
   void search() {
     for (int seed = 1; seed <= SEEDS; seed++) {

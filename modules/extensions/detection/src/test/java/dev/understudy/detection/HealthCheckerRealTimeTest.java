@@ -7,6 +7,7 @@ import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.detection.HealthChecker.Opinion;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HealthCheckerRealTimeTest {
@@ -19,6 +20,7 @@ class HealthCheckerRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("On real event loops a paused server is suspected, and the suspicion is withdrawn")
   void pause() {
     try (Cluster cluster = Cluster.local()) {

@@ -11,6 +11,7 @@ import dev.understudy.failover.drill.Fencing;
 import dev.understudy.replication.Mode;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ class SafeSurveyScenarioTest extends WithCluster {
 
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "SEMI_SYNC"})
+  @Tag("thorough")
   @DisplayName("A mode that may lose writes does not wait")
   void otherModes(Mode mode) {
     loseLeaderAndDisk(new Deployment(cluster, new Deployment.Plan(mode, Fencing.EPOCH)));

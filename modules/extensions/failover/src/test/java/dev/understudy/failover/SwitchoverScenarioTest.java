@@ -20,6 +20,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,6 +101,7 @@ class SwitchoverScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("An order that is still in flight is not reported as a leader that stays")
   void lateOrder() {
     try (FailoverRun run = new FailoverRun(1, Mode.QUORUM, Fencing.EPOCH)) {

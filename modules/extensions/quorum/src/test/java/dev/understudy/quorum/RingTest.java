@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RingTest {
@@ -41,6 +42,7 @@ class RingTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A new node takes keys from the others, and nobody else gets any")
   void newNode() {
     List<String> more = new ArrayList<>(NODES);

@@ -207,6 +207,7 @@ class BootstrapScenarioTest extends WithReplicas {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A snapshot is sent if the log no longer reaches back, or if it is cheaper than the log")
   void choice() {

@@ -10,6 +10,7 @@ import dev.understudy.replication.Operator;
 import dev.understudy.replication.standby.Standby;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The counters in the status of a replica. */
@@ -51,6 +52,7 @@ class CountsScenarioTest extends WithReplicas {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Members and standbys count the snapshots that they send and receive")
   void snapshots() {
     start(Mode.QUORUM);

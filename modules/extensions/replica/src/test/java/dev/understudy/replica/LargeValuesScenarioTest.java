@@ -22,6 +22,7 @@ class LargeValuesScenarioTest extends WithReplicas {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A key that is written again and again does not make the log grow")
   void overwritten() {
     Client alice = cluster.client("alice");

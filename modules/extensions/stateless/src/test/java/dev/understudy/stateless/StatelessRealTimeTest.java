@@ -22,6 +22,7 @@ class StatelessRealTimeTest {
   private static final Duration REPAIR = Duration.ofSeconds(1);
 
   @Test
+  @Tag("thorough")
   @DisplayName("In real time too nobody misses an API node")
   void apiNodeCrashes() {
     try (Cluster cluster = Cluster.local()) {

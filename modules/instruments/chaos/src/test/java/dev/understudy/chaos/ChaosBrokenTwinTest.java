@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChaosBrokenTwinTest {
@@ -26,6 +27,7 @@ class ChaosBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("M6 Every failing seed shrinks to a file with a few steps that can be replayed")
   void shrinks() {
     ScheduleFile file = new ScheduleFile();

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OffloadScheduleTest {
@@ -95,6 +96,7 @@ class OffloadScheduleTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The replay line of a batch needs only the seed")
   void replayLine() {
     assertThat(Batch.of(new KeeperSubject(Keeper.Hasty::new), 1, 30).problems())

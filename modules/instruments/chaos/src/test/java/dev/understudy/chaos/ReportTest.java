@@ -14,6 +14,7 @@ import dev.understudy.cluster.fault.Fault.Pause;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReportTest {
@@ -86,6 +87,7 @@ class ReportTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A failure has a report, a file and a picture that belong together")
   void failure() {
     ChaosRun.Result failed = LongStream.rangeClosed(1, 200)

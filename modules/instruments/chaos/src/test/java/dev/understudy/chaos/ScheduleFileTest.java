@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class ScheduleFileTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Every schedule can be written and read again")
   void readsWhatIsWritten() {
     ScheduleFile file = new ScheduleFile();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class LongFailuresTest {
     "register, gpc, 5, 2",
     "append, gpaaa, 10, 5"
   })
+  @Tag("thorough")
   @DisplayName("The smallest part has the stale read, at the start, in the middle and at the end")
   void staleRead(String name, String kinds, int clients, int unknownPercent) {
     Model<?, Command, String> model = switch (name) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only event loops and the picture's own threads can show. */
@@ -48,6 +49,7 @@ class LiveRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("An alarm that blocks is named and hides no other; a closed cluster says that it is")
   void blockedAlarm() {
     CompletableFuture<Boolean> never = new CompletableFuture<>();

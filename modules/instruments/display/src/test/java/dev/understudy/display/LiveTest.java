@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -146,6 +147,7 @@ class LiveTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Under random faults the picture agrees with the cluster, whenever it was made")
   void agrees() {
     for (int seed = 1; seed <= 25; seed++) {
@@ -257,6 +259,7 @@ class LiveTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A frame stays small after many changes and clients, and its totals stay exact")
   void bounded() {
     cluster.keep(Keep.NOTHING);

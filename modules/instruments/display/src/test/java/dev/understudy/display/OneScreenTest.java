@@ -117,6 +117,7 @@ class OneScreenTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A picture that was cut says so, and only one that is asked for in full is larger")
   void saysWhatIsMissing() {
     SpaceTimeDiagram diagram = Display.diagram(Stories.longRun());

@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ class SpaceTimeDiagramTest {
 
   @ParameterizedTest
   @MethodSource("stories")
+  @Tag("thorough")
   @DisplayName("Drawing twice gives the same bytes")
   void deterministic(Trace trace) {
     assertThat(Display.diagram(trace).svg()).isEqualTo(Display.diagram(trace).svg());

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class DebuggingTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The option that a report prints plays the shrunk run and no other")
   void replay() {
     String report = report();

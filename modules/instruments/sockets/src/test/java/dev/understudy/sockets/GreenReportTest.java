@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class GreenReportTest {
 
   @ParameterizedTest
   @CsvSource({"HTTP_1_1, true", "HTTP_1_1, false", "HTTP_2, true"})
+  @Tag("thorough")
   @DisplayName("A body that its server cuts off is no success, but a close after its end is")
   void cutOff(HttpVersion version, boolean isChunked) {
     String report = report(80, number -> number % 2 == 0 ? "/cut" : "/whole", version, it -> {
@@ -142,6 +144,7 @@ class GreenReportTest {
 
   @ParameterizedTest
   @CsvSource({"HTTP_1_1, true", "HTTP_1_1, false", "HTTP_2, true", "HTTP_2, false"})
+  @Tag("thorough")
   @DisplayName("The parts of a streamed body are steps of their server, and a report tells them")
   void streams(HttpVersion version, boolean isChunked) {
     List<World> worlds = new ArrayList<>();

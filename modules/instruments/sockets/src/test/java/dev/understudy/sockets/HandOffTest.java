@@ -20,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import shop.Pools;
 import shop.Workers;
@@ -69,6 +70,7 @@ class HandOffTest {
   }
 
   @WorldTest(seeds = 1)
+  @Tag("thorough")
   @DisplayName("The work of a pool is refused, and on request it runs as blocking code of its node")
   void pools(World world) {
     ExecutorService pool = Executors.newSingleThreadExecutor();

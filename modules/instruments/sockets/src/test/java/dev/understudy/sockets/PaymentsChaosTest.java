@@ -122,6 +122,7 @@ class PaymentsChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("An idempotency key repairs it")
   void repaired() {
     payments(true).search(8).assertKept();

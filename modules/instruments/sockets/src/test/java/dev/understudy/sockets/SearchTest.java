@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import shop.Holders;
 import shop.Lives;
@@ -147,6 +148,7 @@ class SearchTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A search of rolling restarts stops one node at a time, and finds a missing drain")
   void rolling() {
     assertThat(rollingRestarts(Lives::launch).failures()).isZero();

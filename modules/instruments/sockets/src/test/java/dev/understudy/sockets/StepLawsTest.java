@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StepLawsTest {
   @Test
+  @Tag("thorough")
   @DisplayName("Renaming the machines does not change the kinds of steps")
   void renaming() {
     List<List<String>> expected = kinds(List.of("shop", "db", "bus"));

@@ -34,6 +34,7 @@ class WaitingRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Each way to wait is refused with its line")
   void ways() {
     try (World world = World.fromSeed(1).withSockets()) {

@@ -128,6 +128,7 @@ class ConvoyRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A folder is marked from its first convoy on, and its commands can be read and restored")
   void folder() throws IOException {

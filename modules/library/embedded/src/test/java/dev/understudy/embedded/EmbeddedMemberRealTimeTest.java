@@ -368,6 +368,7 @@ class EmbeddedMemberRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A member says why nobody answers at its new address, and refuses in its user's words")
   void movedAndDamaged() throws InterruptedException, IOException {

@@ -35,6 +35,7 @@ import java.util.function.DoublePredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -87,6 +88,7 @@ class MetricsEndpointRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("What is asked for over HTTP is how the replicas are at that moment")
   void scraped() throws Exception {
     BlockingQueue<LagAlarm> alarms = new LinkedBlockingQueue<>();
@@ -184,6 +186,7 @@ class MetricsEndpointRealTimeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Who does not answer in time is shown as down; the others are not kept waiting")
   void down() throws Exception {
     Supplier<Future<Status>> fails = () -> Future.failedFuture("broken");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +165,7 @@ class SurvivorsTest {
 
   @ParameterizedTest
   @CsvSource({"0.3, raft", "0.3, replication", "1.0.0, raft", "1.0.0, replication"})
+  @Tag("thorough")
   @DisplayName("A damaged folder of a release gives the entries before the damage")
   void released(String release, String protocol) throws IOException {
     Path zip = Path.of("src/test/resources/released", release, protocol + ".zip");

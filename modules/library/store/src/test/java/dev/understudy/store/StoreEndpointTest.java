@@ -20,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -146,6 +147,7 @@ class StoreEndpointTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A process that is suspended accepts connections and never answers: the asker is told")
   void suspended() throws Exception {

@@ -125,6 +125,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A release that removes a field of a result passes")
   void shorterResult() {
     assertThatCode(() -> MachineChaos.of(Wordy::new, random -> random.nextInt(9))

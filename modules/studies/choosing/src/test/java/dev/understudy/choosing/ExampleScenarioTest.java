@@ -6,6 +6,7 @@ import dev.understudy.choosing.Design.Loss;
 import dev.understudy.choosing.LossDrill.Cost;
 import dev.understudy.choosing.LossDrill.Rescue;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,7 @@ class ExampleScenarioTest {
   private static final int SEEDS = 3;
 
   @ParameterizedTest(name = "{0} without {1}")
+  @Tag("thorough")
   @DisplayName("A design meets its objectives, and misses them without the part that earns them")
   @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
           PAYMENTS  | copies that a write waits for | FAILOVER | quorum -> async                                  | FAILOVER

@@ -33,6 +33,7 @@ class InSyncChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A dropped copy is never promoted, even if it is the only one left")
   void droppedCopy() {
     try (Cluster cluster = Cluster.simulated(1)) {

@@ -52,6 +52,7 @@ class LossDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A cost names its worst run, which need not involve the primary and can be repeated")
   void namesTheWorst() {
     LossDrill drill = new LossDrill(

@@ -173,6 +173,7 @@ class ProductsScenarioTest {
   }
 
   @ParameterizedTest(name = "every {0}, timeout {1}, {2} misses")
+  @Tag("thorough")
   @DisplayName("The default timeout of etcd is not hasty, however it is written")
   @CsvSource({"100ms, 100ms, 9", "100ms, 100ms, 10", "100ms, 1s, 1"})
   void etcd(String every, String timeout, int misses) {

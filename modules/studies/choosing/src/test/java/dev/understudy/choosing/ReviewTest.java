@@ -91,6 +91,7 @@ class ReviewTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A person who takes ten minutes to decide misses an RTO of five")
   void missed() {
     Design slow = Changed.design(Example.SHOP, "\"3m\" -> \"10m\"");

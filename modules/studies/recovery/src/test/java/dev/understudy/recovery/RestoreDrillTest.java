@@ -36,6 +36,7 @@ class RestoreDrillTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Tag("thorough")
   @DisplayName("Exactly the writes since the last backup are lost")
   void lost(long seed) {
     RestoreRun run = RestoreDrill.run(Setting.ofBytes(MIB), seed);
@@ -86,6 +87,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A change of one setting changes one step")
   void independentSteps() {
     RestoreRun fastMonitor =

@@ -25,6 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ArchivistTest {
@@ -113,6 +114,7 @@ class ArchivistTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Where no log reaches back to what is archived, it begins anew with a full backup")
   void compacted() {
     begin(Mode.QUORUM, SHORT);

@@ -3,7 +3,9 @@ package dev.understudy.standby;
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.ScenarioContract;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
+@Tag("thorough")
 class StandbyScenarioTest extends ScenarioContract {
   @Override
   protected List<Scenario> scenarios() {

@@ -7,6 +7,7 @@ import dev.understudy.replication.Failure;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MysqlSemiSyncScenarioTest {
@@ -17,6 +18,7 @@ class MysqlSemiSyncScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A primary that is cut off falls back and loses writes, unless it waits indefinitely")
   void fallback() {
@@ -32,6 +34,7 @@ class MysqlSemiSyncScenarioTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("With a shutdown script nobody is promoted until the old primary's machine is off")
   void powerOffFirst() {
     MysqlSemiSync system = new MysqlSemiSync().with("shutdown_script", "power_manager");

@@ -8,6 +8,7 @@ import dev.understudy.replication.Failure;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RedisSentinelScenarioTest extends WithCluster {
@@ -72,6 +73,7 @@ class RedisSentinelScenarioTest extends WithCluster {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("min-replicas-to-write limits the loss to min-replicas-max-lag, and no further")
   void boundedLoss() {
     RealSystem bounded = new RedisSentinel().with("min-replicas-to-write", "1");

@@ -57,6 +57,7 @@ class ReleasedApiTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Messages and stored records are found, and each kind of renaming is noticed")
   void renamingIsNoticed() {
     List<String> kept = List.of(

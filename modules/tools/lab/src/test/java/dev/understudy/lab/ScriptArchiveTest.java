@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -87,6 +88,7 @@ class ScriptArchiveTest extends ScriptOnTrial {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A failure leaves only its cause, and only commands that stay open care about it")
   void failure() throws Exception {
     javaDoes("echo >\"$scratch.jsa.server\"; echo >\"$scratch/half\"; echo no space; exit 1", "");

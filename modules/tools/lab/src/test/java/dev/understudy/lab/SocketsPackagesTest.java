@@ -13,6 +13,7 @@ class SocketsPackagesTest {
   private static final String FRONT = "dev.understudy.sockets";
 
   @Test
+  @Tag("thorough")
   @DisplayName("The five parts of sockets use each other in one direction, and not their front")
   void directions() {
     var parts = layeredArchitecture()

@@ -10,6 +10,7 @@ import dev.understudy.replication.Operator;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostDiskRealTimeTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("thorough")
   @DisplayName("A leader rejoins as a follower, whether the lost disk was in memory or in a folder")
   void rejoins(boolean hasFolder, @TempDir Path folder) {
     try (Cluster cluster = hasFolder ? Cluster.local(folder) : Cluster.local()) {

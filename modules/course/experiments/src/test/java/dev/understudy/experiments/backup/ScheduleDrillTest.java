@@ -53,6 +53,7 @@ class ScheduleDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("If each commit is archived, at most the one in progress is lost")
   void continuous() {
     ScheduleDrill.Report report = ScheduleDrill.run(
@@ -98,6 +99,7 @@ class ScheduleDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("If each commit is archived, the time of its upload is what can be lost")
   void upload() {
     Duration upload = Duration.ofMinutes(20);

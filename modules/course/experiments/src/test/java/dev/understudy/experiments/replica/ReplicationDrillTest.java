@@ -56,6 +56,7 @@ class ReplicationDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("R3 An asynchronous leader that fails loses acknowledged writes, and an isolated"
       + " one loses the most")
   void asyncLoses() {
@@ -69,6 +70,7 @@ class ReplicationDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "RTO is about the three seconds that the operator needs; the loss of a follower costs nothing")
   void recoveryTime() {
@@ -99,6 +101,7 @@ class ReplicationDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "Losses that are normal for asynchronous replication are a broken promise for a quorum")
   void asyncIsNoQuorum() {

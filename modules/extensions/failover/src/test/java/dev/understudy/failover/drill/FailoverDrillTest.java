@@ -45,6 +45,7 @@ class FailoverDrillTest {
 
   @ParameterizedTest
   @EnumSource(Victim.class)
+  @Tag("thorough")
   @DisplayName("With sync replication the outage is a wait for the member, and no other phase")
   void syncWaitsForTheMember(Victim victim) {
     Plan plan = new Plan(Mode.SYNC, Fencing.EPOCH);
@@ -78,6 +79,7 @@ class FailoverDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A cut-off leader keeps a client until the others have been served by the next one")
   void splitBrain() {
     Plan plan = new Plan(Mode.ASYNC, Fencing.EPOCH);
@@ -97,6 +99,7 @@ class FailoverDrillTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Without a fence a cut-off leader writes over the checkpoints of the next one")
   void withoutFence() {
     Plan plan = plan(Mode.QUORUM, Fencing.NONE, Detection.QUICK);

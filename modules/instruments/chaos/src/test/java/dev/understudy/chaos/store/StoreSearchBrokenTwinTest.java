@@ -78,6 +78,7 @@ class StoreSearchBrokenTwinTest {
     "LEASE_ON_WALL_CLOCK, CLOCKS",
     "TWO_ARE_A_QUORUM, FIVE_NODES"
   })
+  @Tag("thorough")
   @DisplayName("Each flaw fails the level that brings its trouble")
   void flawIsFound(Flaw flaw, StoreLevel level) {
     assertThat(firstFailure(level, () -> new Viewstamped(flaw))).isPresent();
@@ -116,6 +117,7 @@ class StoreSearchBrokenTwinTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "The events of a repeated request have its saves and messages, whatever the failure says")
   void repetitionIsTold() {

@@ -85,6 +85,7 @@ class OwnNumbersTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("The rate scales the loss, and the drill plays the same at any rate")
   void rate() throws IOException {
     String drill = "--mode async --failure site-lost --fault-time 1s --sites a,c " + DELAYS;

@@ -72,6 +72,7 @@ class ExamCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("Neither the keys of another exam nor an edited paper are overwritten")
   void nothingIsLost() throws IOException {
     assertThat(exam("--seed=1", "--kinds=restore").err()).contains("short seed");

@@ -2,6 +2,7 @@ package dev.understudy.lab.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.understudy.coach.Catalogue;
@@ -44,7 +45,7 @@ class ReleasedCourseTest {
   private static final Pattern DIFF = Pattern.compile("(?s)```diff\\R.*?```");
   private static final Pattern STEP = Pattern.compile("(?m)^-(.+)\\R\\+(.*)$");
 
-  /** The notebooks take minutes, so all run only on request, and otherwise a sample. */
+  /** Notebooks and exercises take minutes, so all run only on request, and otherwise a sample. */
   private static final boolean RUNS_ALL = Boolean.getBoolean("understudy.exhaustive");
 
   private static final String SAMPLE = "(00|05|09|13|15)-.*";
@@ -137,6 +138,9 @@ class ReleasedCourseTest {
         .filter(one -> name.equals(one.className() + ".java"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no exercise asks for " + name + " any more"));
+    assumeTrue(
+        RUNS_ALL || exercise.folder().getFileName().toString().matches(SAMPLE),
+        "only the exhaustive tests judge all");
     assumeFalse(
         text.equals(Files.readString(exercise.folder().resolve("solution").resolve(name))),
         "it is today's solution, which is judged anyway");

@@ -57,6 +57,7 @@ class SoakTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A broken twin is caught, made small and kept as a file that replays")
   void keepsWhatFails() throws IOException, InterruptedException {
     Subject twin = new ReplicaSubject(

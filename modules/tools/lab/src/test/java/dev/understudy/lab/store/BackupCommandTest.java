@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -84,6 +85,7 @@ class BackupCommandTest extends InEmptyProject {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("A chain grows, is listed, verified, restored to any point, and pruned")
   void chain() throws IOException {
     store("load", "--records", "200", "--value-bytes", "20");

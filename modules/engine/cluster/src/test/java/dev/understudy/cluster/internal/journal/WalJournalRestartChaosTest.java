@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -169,6 +170,7 @@ class WalJournalRestartChaosTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "W1, S1: a node finds what it flushed, and an entry that it cut is in a complete file")
   void chaos() {
