@@ -1,5 +1,6 @@
 package dev.understudy.backup;
 
+import dev.understudy.cluster.protocol.StoredValues;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -51,7 +52,10 @@ public final class DurableMap<V> {
    */
   public static <V> Future<DurableMap<V>> open(
       Vertx vertx, Path folder, Class<V> type, long keptLogBytes) {
-    return MapStore.open(vertx, folder, type, keptLogBytes).map(DurableMap::new);
+    return Future.succeededFuture(type)
+        .map(StoredValues::of) // slow the first time, so not on the event loop
+        .compose(values -> MapStore.open(vertx, folder, values, keptLogBytes))
+        .map(DurableMap::new);
   }
 
   /** The value of a key. Fails, and names the key and the field, if it cannot be read as a {@code V}. */

@@ -59,10 +59,10 @@ final class MapStore<V> {
     sequence = session == null ? 0 : session.lastSequence(); // a used number would write nothing
   }
 
-  static <V> Future<MapStore<V>> open(Vertx vertx, Path folder, Class<V> type, long keptLogBytes) {
+  static <V> Future<MapStore<V>> open(
+      Vertx vertx, Path folder, StoredValues<V> values, long keptLogBytes) {
     Context context = vertx.getOrCreateContext();
     return JobQueue.run(context, () -> {
-      StoredValues<V> values = StoredValues.of(type);
       DurableStore.Options options = KeptLog.options(keptLogBytes);
       Folders folders = Folders.of(vertx);
       Disk disk = folders.disk(Objects.requireNonNull(folder, "the folder of the map is null"));

@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 public final class LabProcess implements AutoCloseable {
   private static final long INTERRUPT = 1 << 1; // SIGINT in a mask of signals
 
+  /** The option that keeps warnings about a busy machine out of a process's output. */
+  static final String LOGGING = "-Djava.util.logging.config.file="
+      + Path.of("src/test/resources/process-logging.properties").toAbsolutePath();
+
   private final Process process;
   private final Thread reader;
   private final List<String> lines = new ArrayList<>(); // guarded by itself
@@ -41,8 +45,7 @@ public final class LabProcess implements AutoCloseable {
     command.addAll(java.flags());
     command.addAll(List.of("-Xmx256m", "-XX:-UsePerfData", "-Dunderstudy.home=" + folder));
     command.add("-Dunderstudy.short.lives=true");
-    Path logging = Path.of("src/test/resources/process-logging.properties").toAbsolutePath();
-    command.add("-Djava.util.logging.config.file=" + logging);
+    command.add(LOGGING);
     command.addAll(List.of("-cp", java.classPath(), Lab.class.getName()));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command)

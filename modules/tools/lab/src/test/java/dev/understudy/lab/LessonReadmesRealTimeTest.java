@@ -183,7 +183,8 @@ class LessonReadmesRealTimeTest {
     JavaCommand java = new JavaCommand(
         JavaCommand.ofThisJvm().java(),
         compile(program, classPath, folder) + File.pathSeparator + classPath,
-        JavaCommand.QUICK_START);
+        Stream.concat(JavaCommand.QUICK_START.stream(), Stream.of(LabProcess.LOGGING))
+            .toList());
     java.writeArguments(arguments);
     return java.line(arguments, MAIN);
   }
