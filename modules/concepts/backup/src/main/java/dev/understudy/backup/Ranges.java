@@ -84,7 +84,7 @@ final class Ranges {
       return "";
     }
     Span span = before.getLast().end();
-    String link = span.last().equals(span.link().manifest().to())
+    String link = isIndex && span.last().equals(span.link().manifest().to())
         ? "toLink(\"" + span.link().id() + "\"), "
         : "";
     return " The nearest earlier point is %s: ask for it with %s%s."
@@ -103,6 +103,6 @@ final class Ranges {
   private String request(long lsn, Instant time) {
     return isIndex
         ? String.format(Locale.ROOT, "toIndex(%d) or --to-index %d", lsn, lsn)
-        : "toTime(Instant.parse(\"%s\")) or --to-time %s".formatted(time, time);
+        : "the time " + time; // a vault, a Restore and the command each take it in their own way
   }
 }

@@ -301,11 +301,11 @@ class RestoreLawsTest {
             .as(what)
             .noneMatch(t -> !t.isBefore(since) && !t.isAfter(until));
       }
-      Optional<Instant> earlier = advice(message, "earlier", "--to-time (\\S+Z)", Instant::parse);
+      Optional<Instant> earlier = advice(message, "earlier", "the time (\\S+Z)", Instant::parse);
       assertThat(earlier.filter(t -> !t.isBefore(start)).orElse(null))
           .as(what)
           .isEqualTo(given.lower(time));
-      assertThat(advice(message, "later", "--to-time (\\S+Z)", Instant::parse).orElse(null))
+      assertThat(advice(message, "later", "the time (\\S+Z)", Instant::parse).orElse(null))
           .as(what)
           .isEqualTo(given.higher(time));
       earlier
