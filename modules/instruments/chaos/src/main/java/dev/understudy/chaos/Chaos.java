@@ -140,7 +140,10 @@ public final class Chaos {
     return new Chaos(setUp, kinds, actions, checks, span, isSafetyOnly);
   }
 
-  /** Adds a safety promise, which is checked after every turn of every node. It may only read. */
+  /**
+   * Adds a safety promise, which is checked after every turn of every node. It may only read. If it
+   * asks for {@link Cluster#leaders}, and the nodes have another word for them, the verdict is unknown.
+   */
   public Chaos always(String promise, Predicate<Cluster> holds) {
     return with(new Check(
         promise,
@@ -248,7 +251,7 @@ public final class Chaos {
     while (findings.failures() == 0 && passes.hasNext()) {
       findings = playSchedules(seeds, subject, passes.next());
     }
-    return findings;
+    return findings.unknownBecause(subject.doubts());
   }
 
   private Findings playSchedules(int seeds, ChaosSubject subject, LongFunction<Schedule> draw) {

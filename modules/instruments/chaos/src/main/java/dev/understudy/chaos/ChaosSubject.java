@@ -30,6 +30,7 @@ final class ChaosSubject implements Subject, Examiner.Reporting {
   private final List<String> bystanders;
   private final List<String> servers; // the members that get a reader of their own
   private final Duration ready;
+  private final LeaderSightings leaders = new LeaderSightings();
 
   /** Sets one cluster up, to learn who takes part. */
   ChaosSubject(Chaos chaos) {
@@ -126,6 +127,11 @@ final class ChaosSubject implements Subject, Examiner.Reporting {
         "To search further, add faults(...), or set during(...) to several times your longest timeout.");
   }
 
+  /** Why the runs so far, if none has failed, prove nothing. */
+  List<String> doubts() {
+    return leaders.doubts();
+  }
+
   /** Shrinks a run that has failed. */
   BrokenRun shrink(Schedule failing) {
     ChaosRun.Result whole = ChaosRun.of(this, failing);
@@ -197,7 +203,7 @@ final class ChaosSubject implements Subject, Examiner.Reporting {
       public void check() {
         checks.stream()
             .filter(check -> check.kind() == Kind.ALWAYS)
-            .forEach(check -> check.verify().accept(cluster));
+            .forEach(check -> leaders.watch(cluster, () -> check.verify().accept(cluster)));
       }
 
       @Override
@@ -208,6 +214,7 @@ final class ChaosSubject implements Subject, Examiner.Reporting {
           KeyValueClients.readLast(cluster);
         }
         checks.forEach(check -> check.verify().accept(cluster));
+        leaders.afterRun(cluster);
       }
     };
     cluster.afterEachTurn(play::check);

@@ -104,8 +104,8 @@ public final class Findings implements Rendered {
   }
 
   /**
-   * For a search of another module: says why runs without a failure have not tested what was asked for.
-   * With any such sentence they are no pass. Returns these findings.
+   * Says why runs without a failure have not tested what was asked for. With any such sentence they are
+   * no pass. Returns these findings.
    */
   public Findings unknownBecause(List<String> sentences) {
     untested = List.copyOf(sentences);

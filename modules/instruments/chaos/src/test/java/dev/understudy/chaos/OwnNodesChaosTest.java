@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.understudy.cluster.ClientMessage.Done;
 import dev.understudy.cluster.ClientMessage.Request;
+import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault;
@@ -12,6 +13,7 @@ import dev.understudy.cluster.trace.Recorder.Keep;
 import dev.understudy.storage.KeyValueStore;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,24 @@ class OwnNodesChaosTest {
               Request.class,
               (from, request) ->
                   reply(new Done(request.sequence(), data.apply(request.command()))));
+    }
+  }
+
+  static final class InRole extends Node {
+    private final String name;
+
+    InRole(String name) {
+      this.name = name;
+    }
+
+    @Override
+    protected Handlers handlers() {
+      return Handlers.of();
+    }
+
+    @Override
+    protected void onStart() {
+      setTimer("role", Duration.ofMillis(10), () -> traceRole(name, 1));
     }
   }
 
@@ -86,6 +106,29 @@ class OwnNodesChaosTest {
     assertThat(findings.failures()).isEqualTo(10);
     assertThat(findings.text())
         .contains("highlighted: #2 a -> b Add", "We promised \"b rests\", but it");
+  }
+
+  @Test
+  @DisplayName(
+      "A promise about leaders is no pass if the nodes have another word for them, or none")
+  void leaders() {
+    assertThat(oneLeader(() -> new InRole("leader")).failures()).isEqualTo(2);
+    assertThatThrownBy(oneLeader(() -> new InRole("master"))::assertKept)
+        .hasMessageContainingAll("is unknown", "only the roles [master]", "traceRole(");
+    assertThatThrownBy(oneLeader(Counter::new)::assertKept)
+        .hasMessageContainingAll("is unknown", "no role");
+    oneLeader(() -> new InRole("candidate")).assertKept();
+    Chaos.of(() -> new InRole("master"), "a")
+        .always("it runs", cluster -> cluster.isRunning("a"))
+        .once("somebody looks", Cluster::leaders)
+        .search(2)
+        .assertKept();
+  }
+
+  private static Findings oneLeader(Supplier<Node> node) {
+    return Chaos.of(node, "a", "b")
+        .always("one leader", cluster -> cluster.leaders().size() <= 1)
+        .search(2);
   }
 
   @Test

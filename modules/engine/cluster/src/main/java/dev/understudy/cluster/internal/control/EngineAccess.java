@@ -34,6 +34,11 @@ public final class EngineAccess {
     return CLUSTERS.get().apply(cluster).members.get(name);
   }
 
+  /** How often {@link Cluster#leaders} was called, which tells a search what a promise is about. */
+  public static long callsOfLeaders(Cluster cluster) {
+    return CLUSTERS.get().apply(cluster).inspector.callsOfLeaders();
+  }
+
   static ClusterCore core(Cluster cluster) {
     return CLUSTERS.get().apply(cluster);
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public final class Inspector {
   private final ClusterWorld world;
   private final Members members;
+  private final AtomicLong callsOfLeaders = new AtomicLong();
 
   Inspector(ClusterWorld world, Members members) {
     this.world = world;
@@ -105,7 +107,12 @@ public final class Inspector {
   }
 
   public List<String> leaders() {
+    callsOfLeaders.incrementAndGet();
     return leading().map(RoleChanged::node).toList();
+  }
+
+  long callsOfLeaders() {
+    return callsOfLeaders.get();
   }
 
   /** The other leaders, without those that were replaced and do not know it yet. */
