@@ -39,8 +39,8 @@ public sealed interface Verdict {
     @Override
     public String text() {
       StringBuilder text = new StringBuilder("key " + Shown.of(key) + " is not linearizable: ");
-      text.append("no order explains what its clients saw.");
-      text.append(placed.isEmpty() ? "\n" : " The best begins with\n");
+      text.append("no order explains what its clients saw.\n"); // a summary shows this line alone
+      text.append(placed.isEmpty() ? "" : "The best begins with\n");
       Operation<?, ?> lastWrite = null;
       for (Operation<?, ?> operation : placed) {
         boolean withPrevious = lastWrite != null && isOrderedByItsResult(operation, lastWrite);
