@@ -45,6 +45,15 @@ public final class GuardedServer {
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
           "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
       .withZone(ZoneOffset.UTC);
+  private static final String WITHOUT_TOKEN = """
+      <!DOCTYPE html>
+      <html lang="en">
+      <meta name="viewport" content="width=device-width">
+      <title>The token is missing or wrong</title>
+      <h1>The token is missing or wrong</h1>
+      <p>Paste the whole address that lab printed into this tab. It may be new after each start.</p>
+      </html>
+      """;
 
   private final HttpServerOptions options = new HttpServerOptions().setHttp2ClearTextEnabled(false);
   private final Map<String, Map<String, Handler<Exchange>>> routes = new LinkedHashMap<>();
@@ -191,8 +200,7 @@ public final class GuardedServer {
       turnAway(exchange, 403, "Host or Origin names another site: use the address of this server");
     } else if ((proxy != null && !proxy.admits(request))
         || (pageToken != null && !pageToken.isShownByBrowser(request, "token", false))) {
-      turnAway(
-          exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
+      turnBrowserAway(exchange);
     } else if (token != null && !token.isIn(request)) {
       request.response().putHeader("WWW-Authenticate", "Bearer");
       turnAway(exchange, 401, "the token is missing or wrong: send Authorization: Bearer TOKEN");
@@ -276,6 +284,20 @@ public final class GuardedServer {
       exchange.refuse(400, wrong.getMessage());
     } catch (RuntimeException failed) {
       exchange.send(500, failed + "\n");
+    }
+  }
+
+  /** A person who has opened a page gets a page, and a script gets JSON. */
+  private static void turnBrowserAway(Exchange exchange) {
+    HttpServerRequest request = exchange.request();
+    boolean isPage = request.method().equals(HttpMethod.GET)
+        && String.valueOf(request.getHeader("Accept")).startsWith("text/html");
+    if (isPage) {
+      request.response().putHeader("Connection", "close");
+      exchange.send(403, "text/html; charset=utf-8", Buffer.buffer(WITHOUT_TOKEN));
+    } else {
+      turnAway(
+          exchange, 403, "the token is missing or wrong: open the whole address that lab printed");
     }
   }
 
