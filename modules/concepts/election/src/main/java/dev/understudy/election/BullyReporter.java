@@ -15,9 +15,10 @@ sealed class BullyReporter implements Reporter {
   public Optional<NodeSummary> describe(InspectedNode inspected, List<String> keys) {
     if (inspected.node() instanceof BullyNode) {
       return Optional.of(inspected.below(BullyNode.class).summary());
-    } else if (inspected.node() instanceof TermBullyNode) {
+    } else if (inspected.node() instanceof TermBullyNode node) {
       InspectedNode subclass = inspected.below(TermBullyNode.class);
-      return Optional.of(subclass.summary().inTerms().withLog(subclass.log()));
+      return Optional.of(
+          subclass.summary().orRole("follower", node.term).inTerms().withLog(subclass.log()));
     }
     return Optional.empty();
   }

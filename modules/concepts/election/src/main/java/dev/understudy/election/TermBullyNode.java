@@ -28,7 +28,7 @@ public class TermBullyNode extends Node implements Elector {
   private final Duration timeout;
 
   // Durable.
-  private long term; // the latest known
+  long term; // the latest known
 
   // Volatile.
   private String coordinator = ""; // "" if none is known
