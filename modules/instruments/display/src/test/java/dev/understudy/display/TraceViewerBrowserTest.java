@@ -3,6 +3,7 @@ package dev.understudy.display;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.trace.Trace;
+import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +90,7 @@ class TraceViewerBrowserTest {
     assertThat(seen.path("record").asString()).startsWith("Append[\n  term=1,\n");
     assertThat(seen.path("other").asString()).isEqualTo("Delivered, byzantium");
     assertThat(seen.path("same").asBoolean()).isTrue();
-    assertThat(seen.path("moment").asString()).contains("leader, epoch 1");
+    assertThat(seen.path("moment").asString()).contains("leader, term 1");
   }
 
   @Test
@@ -132,6 +133,60 @@ class TraceViewerBrowserTest {
     assertThat(seen.path("stepped").asBoolean()).isTrue();
     assertThat(seen.path("filtered").asBoolean()).isTrue();
     assertThat(seen.path("details").asInt()).isGreaterThan(150);
+  }
+
+  @Test
+  @DisplayName(
+      "Whatever a filter hides, each lane has the same roles, and the right one in each row")
+  void rolesUnderFilter() throws Exception {
+    Trace trace = new TraceBuilder()
+        .nodes("athens", "byzantium")
+        .role(1, "athens", "candidate", 1)
+        .role(2, "athens", "leader", 1)
+        .fault(3, 5, FaultKind.CRASH, "athens", "athens")
+        .role(4, "byzantium", "leader", 2)
+        .restart(5, "athens")
+        .role(6, "athens", "follower", 2)
+        .note(7, "athens", "the end")
+        .build();
+    JsonNode seen = use(trace, """
+        const bars = () => [...svg.querySelectorAll('rect.role')].map((bar) => ({ text: bar.textContent, box: bar.getBBox() }));
+        const drawnAt = (lane, position) => bars().find(({ box }) => Math.abs(box.x + box.width / 2 - x(lane)) < 1
+          && box.y <= y(position) + 0.01 && y(position) + 0.01 < box.y + box.height)?.text.split(',')[0] ?? '';
+        byId('only').click();
+        for (const words of ['', 'becomes', 'candidate', 'leader', 'fault', 'starts', 'the end']) {
+          type(words);
+          const isRight = rows.every((position) => [0, 1].every((lane) => drawnAt(lane, position) === (stateOf(lane, position)?.role ?? '')));
+          seen[words] = bars().filter(({ box }) => box.height >= 1).map(({ text }) => text).join('; ') + (isRight ? '' : ', in wrong rows');
+        }
+        """);
+    assertThat(seen.properties())
+        .hasSize(7)
+        .allSatisfy(filter -> assertThat(filter.getValue().asString())
+            .as("only '%s'", filter.getKey())
+            .isEqualTo("candidate, epoch 1; leader, epoch 1; follower, epoch 2; leader, epoch 2"));
+  }
+
+  @Test
+  @DisplayName("On a phone, buttons step, and each text and each whole name is on the screen")
+  void phoneWithManyLanes() throws Exception {
+    String[] nodes = {
+      "athens", "byzantium", "cyrene", "observer-1", "observer-2", "observer-3", "orchestrator"
+    };
+    Trace trace =
+        new TraceBuilder().nodes(nodes).role(1, "orchestrator", "promote", 3).build();
+    String page = TraceViewer.html(trace, "", Duration.ZERO, 99, HANDS.formatted("""
+        const onScreen = (all) => [...all].filter((text) => text.getBoundingClientRect().left >= 0
+          && text.getBoundingClientRect().right <= innerWidth).map((text) => text.textContent).join();
+        press('End'); byId('previous').click(); byId('previous').click(); byId('next').click();
+        seen.fromEnd = events.length - 1 - chosen;
+        seen.names = onScreen(names.querySelectorAll('text'));
+        seen.texts = onScreen(svg.querySelectorAll('text'));
+        """));
+    JsonNode seen = use(page, "--window-size=500,900");
+    assertThat(seen.path("fromEnd").asInt()).isEqualTo(1);
+    assertThat(seen.path("names").asString()).contains(nodes);
+    assertThat(seen.path("texts").asString()).contains("enters the state \"promote\" of epoch 3");
   }
 
   @Test

@@ -65,10 +65,10 @@ class TraceViewerTest {
         .isGreaterThan(60);
     JsonNode end = json(TraceViewer.html(trace, "", Duration.ZERO, 5, ""));
     assertThat(end.path("events").toString())
-        .contains("becomes leader of epoch 2")
-        .doesNotContain("becomes leader of epoch 1", "FAULT");
+        .contains("becomes leader of term 2")
+        .doesNotContain("becomes leader of term 1", "FAULT");
     assertThat(data.path("events").toString())
-        .contains("becomes leader of epoch 1", "FAULT partition");
+        .contains("becomes leader of term 1", "FAULT partition");
   }
 
   @Test

@@ -1,12 +1,16 @@
 // Draws the rows on the screen, and no others.
-const ROW = 20, PAD = 12;
-const GUTTER = 32 + 7 * clock(events.length === 0 ? 0 : events[events.length - 1][AT]).length;
+const PAD = 12, LETTER = 7, NAME_HEIGHT = 22, MAX_TIERS = 3;
+const LONGEST_TIME = clock(events.length === 0 ? 0 : events[events.length - 1][AT]).length;
+// On a wide page the text of an event is next to the lanes. On a narrow one it is a second line, and times have fewer digits.
+const WIDE = { row: 20, markAt: 10, textAt: 14, gutter: 32 + LETTER * LONGEST_TIME, timeEnd: -2, laneShare: 0.55, minSpacing: 56 };
+const NARROW = { row: 38, markAt: 10, textAt: 31, gutter: 20 + LETTER * (LONGEST_TIME - 5), timeEnd: -5, laneShare: 1, minSpacing: 30 };
+const phone = matchMedia('(max-width: 760px)');
 const SVG = 'http://www.w3.org/2000/svg';
 const byId = (id) => document.getElementById(id);
 const scroller = byId('scroller'), svg = byId('rows'), names = byId('names');
-const PAPER = { width: 1020, height: 30 * ROW }; // A4 across, in pixels
+const PAPER = { width: 1020, height: 30 * WIDE.row }; // A4 across, in pixels
 let isPrinting = false;
-let chosen = -1, columns = new Map(), spacing = 100, textLeft = 0;
+let chosen = -1, columns = new Map(), spacing = 100, textLeft = 0, look = WIDE;
 
 function element(name, attributes, text) {
   const one = document.createElementNS(SVG, name);
@@ -27,36 +31,37 @@ const shownHeight = () => isPrinting ? PAPER.height : scroller.clientHeight;
 
 function layOut() {
   const shown = shownLanes();
-  const room = Math.max(240, shownWidth() * 0.55 - GUTTER);
-  spacing = Math.max(56, Math.min(150, room / Math.max(1, shown.length)));
-  columns = new Map(shown.map((lane, i) => [lane, GUTTER + spacing * (i + 0.5)]));
-  textLeft = GUTTER + spacing * shown.length + PAD;
-  const width = Math.max(shownWidth(), textLeft + 260);
-  byId('room').style.height = rows.length * ROW + 'px';
+  look = phone.matches && !isPrinting ? NARROW : WIDE;
+  const room = Math.max(240, shownWidth() * look.laneShare - look.gutter - PAD);
+  spacing = Math.max(look.minSpacing, Math.min(150, room / Math.max(1, shown.length)));
+  columns = new Map(shown.map((lane, i) => [lane, look.gutter + spacing * (i + 0.5)]));
+  textLeft = look.gutter + spacing * shown.length + PAD;
+  const width = Math.max(shownWidth(), Math.floor(textLeft) + (look === WIDE ? 260 : 0));
+  byId('room').style.height = rows.length * look.row + 'px';
   byId('room').style.width = width > shownWidth() ? width + 'px' : '';
   svg.style.width = width + 'px';
 }
 
 const x = (lane) => columns.get(lane);
-const y = (position) => rowAt(position) * ROW + ROW / 2 - scroller.scrollTop;
+const y = (position) => (levelOf[position] - 0.5) * look.row + look.markAt - scroller.scrollTop;
 /** Ink is dark on paper and light on a dark page; the other colours are seen on both. */
 const shade = (colour) => colour === trace.ink ? 'var(--ink)' : colour;
 const cut = (text, letters) => text.length > letters ? text.slice(0, letters - 1) + '…' : text;
 
 function draw() {
+  drawNames(); // first, because their height decides that of the rows
   const top = scroller.scrollTop, height = shownHeight();
   svg.setAttribute('height', height);
   svg.style.height = height + 'px';
-  const first = Math.max(0, Math.floor(top / ROW) - 1);
-  const last = Math.min(rows.length - 1, Math.ceil((top + height) / ROW));
+  const first = Math.max(0, Math.floor(top / look.row) - 1);
+  const last = Math.min(rows.length - 1, Math.ceil((top + height) / look.row));
   const behind = element('g'), lines = element('g'), front = element('g');
   svg.replaceChildren(behind, lines, front);
-  drawNames();
   if (rows.length === 0) {
-    front.append(element('text', { x: GUTTER, y: 30, class: 'muted' }, 'Nothing is left: the filter hides every event.'));
+    front.append(element('text', { x: look.gutter, y: 30, class: 'muted' }, 'Nothing is left: the filter hides every event.'));
     return;
   }
-  const begin = rows[first], end = rows[last];
+  const begin = rows[first - 1] ?? 0, end = rows[last + 1] ?? events.length; // with the hidden events around them
   const among = spansAmong(begin, end);
   among.filter((one) => one.kind === 'fault').forEach((one) => drawFault(behind, one, height));
   columns.forEach((at, lane) => drawLane(lines, front, lane, at, begin, end, height));
@@ -65,32 +70,40 @@ function draw() {
   for (let row = first; row <= last; row++) drawRow(behind, front, row);
 }
 
+/** Names that are wider than their lanes take turns in several tiers. One that is still too long keeps both of its ends. */
 function drawNames() {
-  names.replaceChildren();
-  names.append(element('text', { x: 8, y: 18, class: 'muted' }, 'time, s'));
-  const shift = scroller.scrollLeft;
-  columns.forEach((at, lane) => {
-    const name = cut(lanes[lane][0], Math.floor((spacing - 12) / 7));
-    const width = Math.min(spacing - 6, name.length * 8 + 14);
+  const widthOf = (name) => name.length * LETTER + PAD;
+  const widest = Math.max(0, ...[...columns.keys()].map((lane) => widthOf(laneName(lane))));
+  const tiers = Math.max(1, Math.min(MAX_TIERS, Math.ceil(widest / spacing)));
+  const letters = Math.floor((tiers * spacing - PAD) / LETTER), height = tiers * NAME_HEIGHT + 6;
+  names.style.height = height + 'px';
+  names.replaceChildren(element('text', { x: 4, y: height - 10, class: 'muted' }, 'time, s'));
+  [...columns].forEach(([lane, left], i) => {
+    const [whole, isClient] = lanes[lane];
+    const name = whole.length > letters ? cut(whole, letters - 3) + whole.slice(-3) : whole;
+    const at = left - scroller.scrollLeft, top = 4 + (i % tiers) * NAME_HEIGHT, width = widthOf(name) - 2;
+    const middle = Math.min(at, Math.max(textLeft - scroller.scrollLeft, shownWidth()) - width / 2 - 1);
     const group = element('g');
-    group.append(element('title', {}, lanes[lane][0]));
-    group.append(element('rect', { x: at - width / 2 - shift, y: 4, width, height: 20, rx: lanes[lane][1] ? 10 : 3, class: lanes[lane][1] ? 'box client' : 'box' }));
-    group.append(element('text', { x: at - shift, y: 18, 'text-anchor': 'middle', class: 'strong' }, name));
+    group.append(element('title', {}, whole));
+    group.append(element('rect', { x: middle - width / 2, y: top, width, height: 20, rx: isClient ? 10 : 3, class: isClient ? 'box client' : 'box' }));
+    group.append(element('text', { x: middle, y: top + 14, 'text-anchor': 'middle', class: 'strong' }, name));
+    names.prepend(element('line', { x1: at, y1: top, x2: at, y2: height, class: 'life' }));
     names.append(group);
   });
 }
 
 function drawRow(behind, front, row) {
-  const position = rows[row], event = events[position], middle = y(position);
+  const position = rows[row], event = events[position], middle = y(position), top = middle - look.markAt;
   const pair = chosen >= 0 && position !== chosen && spansOf[chosen].some((one) => one.first === position || one.last === position);
   const kind = position === chosen ? 'row chosen' : pair ? 'row pair' : isFound[position] ? 'row found' : '';
-  if (kind !== '') behind.prepend(element('rect', { x: 0, y: middle - ROW / 2, width: svg.clientWidth || 2000, height: ROW, class: kind }));
+  if (kind !== '') behind.prepend(element('rect', { x: 0, y: top, width: svg.clientWidth || 2000, height: look.row, class: kind }));
   const before = row > 0 ? events[rows[row - 1]][AT] : -1;
-  if (event[AT] !== before) front.append(element('text', { x: GUTTER - 16, y: middle + 4, 'text-anchor': 'end', class: 'muted' }, clock(event[AT]).slice(0, -2)));
+  if (event[AT] !== before) front.append(element('text', { x: look.gutter - 16, y: middle + 4, 'text-anchor': 'end', class: 'muted' }, clock(event[AT]).slice(0, look.timeEnd)));
   const bad = event[KIND] === 'Dropped' || event[KIND] === 'FaultBegan' || (event[KIND] === 'ClientReturned' && !event[OTHER]);
   const strong = event[KIND] === 'RoleChanged' || event[KIND] === 'FaultBegan' || event[KIND] === 'FaultEnded' || event[KIND] === 'ClientCalled';
-  front.append(element('text', { x: textLeft, y: middle + 4, class: (bad ? 'bad ' : '') + (strong ? 'strong' : '') },
-    cut((event[LANE] < 0 ? '' : laneName(event[LANE]) + '  ') + words(event), 160)));
+  const [left, letters] = look === WIDE ? [textLeft, 160] : [scroller.scrollLeft + 4, Math.floor(shownWidth() / LETTER)];
+  front.append(element('text', { x: left, y: top + look.textAt, class: 'says halo' + (bad ? ' bad' : '') + (strong ? ' strong' : '') },
+    cut((event[LANE] < 0 ? '' : laneName(event[LANE]) + '  ') + words(event), letters)));
   if (columns.has(event[LANE])) drawMark(front, event, x(event[LANE]), middle);
 }
 
@@ -139,14 +152,18 @@ function drawLane(parent, front, lane, at, begin, end, height) {
 }
 
 function drawRole(parent, front, change, at, from, to) {
-  const look = trace.roles[change.role];
-  const width = look.leads ? 10 : 5;
-  const bar = element('rect', { x: at - width / 2, y: from, width, height: to - from, rx: width / 2, fill: shade(look.colour), class: 'role' });
-  bar.append(element('title', {}, change.role + ' of epoch ' + change.epoch));
+  const { leads, colour } = trace.roles[change.role];
+  const width = leads ? 10 : 5;
+  const bar = element('rect', { x: at - width / 2, y: from, width, height: to - from, rx: width / 2, fill: shade(colour), class: 'role' });
+  bar.append(element('title', {}, roleInWords(change)));
   parent.append(bar);
-  const rail = railOf(change.epoch);
-  parent.append(element('line', { x1: at - 10, y1: from, x2: at - 10, y2: to, stroke: rail.colour, 'stroke-width': 3, 'stroke-dasharray': rail.dashes }));
-  if (to - from > 12) front.append(element('text', { x: at + 9, y: from + 13, class: 'muted halo' }, (look.leads ? change.role + ' ' : '') + 'e' + change.epoch));
+  const label = leads && spacing >= WIDE.minSpacing ? [change.role] : [];
+  if (hasEpoch(change)) {
+    const rail = railOf(change.epoch);
+    parent.append(element('line', { x1: at - 10, y1: from, x2: at - 10, y2: to, stroke: rail.colour, 'stroke-width': 3, 'stroke-dasharray': rail.dashes }));
+    label.push(change.word[0] + change.epoch);
+  }
+  if (to - from > 12) front.append(element('text', { x: at + 9, y: from + (look === WIDE ? 13 : 9), class: 'muted halo' }, label.join(' ')));
 }
 
 function drawFault(parent, one, height) {
@@ -155,7 +172,7 @@ function drawFault(parent, one, height) {
   const touched = event[MORE].filter((lane) => columns.has(lane));
   const places = event[MORE].length === 0 ? [...columns.values()] : touched.map(x);
   for (const at of places) {
-    const half = trace.faults[event[OTHER]].narrow ? 16 : spacing / 2;
+    const half = trace.faults[event[OTHER]].narrow ? Math.min(16, spacing / 2) : spacing / 2;
     const band = element('rect', { x: at - half, y: from, width: 2 * half, height: Math.max(4, to - from), fill: shade(trace.faults[event[OTHER]].colour), 'fill-opacity': 0.16 });
     band.append(element('title', {}, event[TEXT]));
     parent.append(band);
@@ -185,7 +202,7 @@ function drawArrow(parent, front, one) {
   if (!columns.has(sent[LANE]) || !columns.has(sent[OTHER])) return;
   const x1 = x(sent[LANE]), y1 = y(one.first), way = x(sent[OTHER]) - x1;
   const share = one.kind === 'lost' ? 0.8 : one.kind === 'way' ? 0.4 : 1;
-  const y2 = one.last < 0 ? y1 + ROW : y(one.last);
+  const y2 = one.last < 0 ? y1 + look.row : y(one.last);
   const x2 = way === 0 ? x1 + 5 : x1 + way * share - (share === 1 ? 5 * Math.sign(way) : 0);
   const from = x1 + (way === 0 ? 5 : 5 * Math.sign(way));
   const turn = way === 0 ? Math.PI : Math.atan2(y2 - y1, x2 - from);

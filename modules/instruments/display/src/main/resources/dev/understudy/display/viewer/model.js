@@ -10,6 +10,7 @@ const isMessage = (event) => event[KIND] === 'Sent' || event[KIND] === 'Delivere
 const bodyOf = (event) => bodies[event[TEXT]];
 const typeOf = (event) => isMessage(event) ? bodyOf(event)[1] : '';
 const laneName = (lane) => lane < 0 ? 'the world' : lanes[lane][0];
+const epochWord = (lane) => lanes[lane][2];
 
 function clock(nanos) {
   const micros = Math.floor(nanos / 1000);
@@ -100,14 +101,17 @@ function spansAmong(first, last) {
 // What changes the look of a lane, in order: roles, crashes, restarts.
 const changes = lanes.map(() => []);
 events.forEach((event, i) => {
-  if (event[KIND] === 'RoleChanged') {
-    changes[event[LANE]].push({ at: i, role: event[ID], epoch: event[OTHER], down: false });
+  if (event[KIND] === 'RoleChanged' || event[KIND] === 'Started') {
+    changes[event[LANE]].push({ at: i, role: event[ID] ?? '', word: epochWord(event[LANE]), epoch: event[OTHER], down: false });
   } else if (event[KIND] === 'FaultBegan' && trace.faults[event[OTHER]].stops) {
-    event[MORE].forEach((lane) => changes[lane].push({ at: i, role: '', epoch: 0, down: true }));
-  } else if (event[KIND] === 'Started') {
-    changes[event[LANE]].push({ at: i, role: '', epoch: 0, down: false });
+    event[MORE].forEach((lane) => changes[lane].push({ at: i, role: '', down: true }));
   }
 });
+
+/** A protocol without epochs traces the epoch 0. Terms do count from 0. */
+const hasEpoch = (change) => change.role !== '' && (change.word === 'term' || change.epoch !== 0);
+const epochInWords = (change) => change.word + ' ' + change.epoch;
+const roleInWords = (change) => change.role + (hasEpoch(change) ? ', ' + epochInWords(change) : '');
 
 /** The position of the last element at or before a value; -1 if there is none. */
 function lastAtOrBefore(list, value, of) {
@@ -125,6 +129,7 @@ const stateOf = (lane, position) => changes[lane][lastAtOrBefore(changes[lane], 
 const hidden = { lanes: new Set(), kinds: new Set(), types: new Set() };
 let query = '', onlyFound = false;
 let rows = [], rowOf = new Int32Array(events.length), isFound = new Uint8Array(events.length), found = 0;
+const levelOf = new Float64Array(events.length); // where each event is drawn, in rows from the top, also if it is hidden
 
 function search() {
   const wanted = query.toLowerCase();
@@ -145,6 +150,19 @@ function applyFilter() {
   events.forEach((event, i) => {
     rowOf[i] = isShown(event, i) ? rows.push(i) - 1 : -1;
   });
+  for (let row = -1; row < rows.length; row++) placeHidden(row);
+}
+
+/**
+ * The hidden events after a row share the space between it and the next row. Each change of a lane gets a level of its own there,
+ * so that no role and no fault shrinks to nothing.
+ */
+function placeHidden(row) {
+  const first = row < 0 ? 0 : rows[row] + 1, end = rows[row + 1] ?? events.length;
+  const isChange = (event) => ['RoleChanged', 'Started', 'FaultBegan', 'FaultEnded'].includes(event[KIND]);
+  const step = 0.5 / (events.slice(first, end).filter(isChange).length + 1);
+  if (row >= 0) levelOf[rows[row]] = row + 0.5;
+  for (let i = first, level = row + 1; i < end; i++) levelOf[i] = isChange(events[i]) ? level += step : level;
 }
 applyFilter();
 

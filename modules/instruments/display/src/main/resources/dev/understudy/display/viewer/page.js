@@ -18,15 +18,16 @@ function choose(position, quietly) {
 /** Draws, with the row and the lane of the chosen event in view. If it is filtered out, its place is. */
 function follow() {
   if (chosen >= 0) {
-    const top = rowAt(chosen) * ROW, left = x(events[chosen][LANE]), { clientHeight: height, clientWidth: width } = scroller;
-    if (top < scroller.scrollTop + ROW || top > scroller.scrollTop + height - 3 * ROW) scroller.scrollTop = top - height / 3;
+    const top = rowAt(chosen) * look.row, left = x(events[chosen][LANE]), { clientHeight: height, clientWidth: width } = scroller;
+    if (top < scroller.scrollTop + look.row || top > scroller.scrollTop + height - 3 * look.row) scroller.scrollTop = top - height / 3;
     if (left < scroller.scrollLeft || left > scroller.scrollLeft + width - spacing / 2) scroller.scrollLeft = left - width / 2;
   }
   draw();
 }
 
 function step(by) {
-  const row = chosen < 0 ? (by > 0 ? -1 : rows.length) : rowAt(chosen);
+  const isBelowItsRow = by < 0 && rowOf[chosen] < 0; // the filter hides it, so the row above is the previous one
+  const row = chosen < 0 ? (by > 0 ? -1 : rows.length) : rowAt(chosen) + (isBelowItsRow ? 1 : 0);
   const next = Math.max(0, Math.min(rows.length - 1, row + by));
   if (rows.length > 0) choose(rows[next]);
 }
@@ -82,7 +83,7 @@ function describeMoment() {
     if (lane[1]) return;
     const state = stateOf(i, chosen);
     html('dt', lane[0], list);
-    html('dd', state === null ? '—' : state.down ? 'down' : state.role === '' ? 'runs' : state.role + ', epoch ' + state.epoch, list);
+    html('dd', state === null ? '—' : state.down ? 'down' : state.role === '' ? 'runs' : roleInWords(state), list);
   });
   const faults = spans.filter((one) => one.kind === 'fault' && one.first <= chosen && (one.last < 0 || one.last > chosen));
   faults.forEach((one) => html('p', events[one.first][TEXT], detail));
@@ -215,7 +216,7 @@ function onKey(key) {
     if (key.key === 'Enter') stepTo((_, i) => isFound[i] === 1, key.shiftKey ? -1 : 1);
     return;
   } else {
-    const page = Math.max(1, Math.floor(scroller.clientHeight / ROW) - 2);
+    const page = Math.max(1, Math.floor(scroller.clientHeight / look.row) - 2);
     const act = {
       ArrowDown: () => step(1), j: () => step(1), ArrowUp: () => step(-1), k: () => step(-1),
       PageDown: () => step(page), PageUp: () => step(-page), Home: () => step(-events.length), End: () => step(events.length),
@@ -240,9 +241,10 @@ function addLegend() {
   };
   const seen = new Set(changes.flat().map((change) => change.role).filter((role) => role !== ''));
   seen.forEach((role) => entry(role, (sign) => sign.append(element('rect', { x: 1, y: trace.roles[role].leads ? 2 : 4.5, width: 20, height: trace.roles[role].leads ? 10 : 5, rx: 3, fill: shade(trace.roles[role].colour), class: 'role' }))));
-  [...new Set(changes.flat().filter((change) => change.role !== '').map((change) => change.epoch))].sort((a, b) => a - b).slice(0, 8).forEach((epoch) => {
+  const epochs = new Map(changes.flat().filter(hasEpoch).sort((a, b) => a.epoch - b.epoch).map((change) => [epochInWords(change), change.epoch]));
+  [...epochs].slice(0, 8).forEach(([text, epoch]) => {
     const rail = railOf(epoch);
-    entry('epoch ' + epoch, (sign) => sign.append(element('line', { x1: 1, y1: 7, x2: 21, y2: 7, stroke: rail.colour, 'stroke-width': 3, 'stroke-dasharray': rail.dashes })));
+    entry(text, (sign) => sign.append(element('line', { x1: 1, y1: 7, x2: 21, y2: 7, stroke: rail.colour, 'stroke-width': 3, 'stroke-dasharray': rail.dashes })));
   });
   new Set(spans.filter((one) => one.kind === 'fault').map((one) => events[one.first][OTHER])).forEach((kind) =>
     entry(kind.toLowerCase().replace(/_/g, ' '), (sign) => sign.append(element('rect', { x: 1, y: 1, width: 20, height: 12, fill: shade(trace.faults[kind].colour), 'fill-opacity': 0.3 }))));
@@ -263,6 +265,8 @@ addBoxes('types', counted(typeOf).slice(0, 60), hidden.types);
 addLegend();
 byId('search').addEventListener('input', () => { query = byId('search').value.trim(); search(); refresh(); });
 byId('only').addEventListener('change', () => { onlyFound = byId('only').checked; refresh(); });
+byId('previous').addEventListener('click', () => step(-1));
+byId('next').addEventListener('click', () => step(1));
 byId('help').addEventListener('click', () => {
   byId('keys').hidden = !byId('keys').hidden;
   byId('help').setAttribute('aria-expanded', String(!byId('keys').hidden));
@@ -274,7 +278,7 @@ overview.addEventListener('pointermove', (pointer) => { if (pointer.buttons === 
 scroller.addEventListener('scroll', () => { if (!isPrinting) requestAnimationFrame(draw); });
 svg.addEventListener('click', (click) => {
   const marked = click.target.getAttribute('data-position');
-  const row = Math.floor((click.clientY - scroller.getBoundingClientRect().top + scroller.scrollTop) / ROW);
+  const row = Math.floor((click.clientY - scroller.getBoundingClientRect().top + scroller.scrollTop) / look.row);
   if (marked !== null) choose(Number(marked)); else if (row >= 0 && row < rows.length) choose(rows[row]);
   scroller.focus();
 });

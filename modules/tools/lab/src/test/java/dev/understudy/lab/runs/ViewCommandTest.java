@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.understudy.cluster.Scenario;
 import dev.understudy.cluster.Scenario.Verdict;
+import dev.understudy.cluster.trace.TraceJson;
 import dev.understudy.lab.InEmptyProject;
 import dev.understudy.lab.cli.Exit;
+import dev.understudy.zoo.Lessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,25 @@ class ViewCommandTest extends InEmptyProject {
     String page = view("view", "zombie-leader", "--seed", "7");
     assertThat(page).startsWith("<!DOCTYPE html>").contains("<title>zombie-leader, seed 7</title>");
     assertThat(folder.resolve(".lab/views/zombie-leader-7.html")).hasContent(page);
+  }
+
+  @Test
+  @DisplayName(
+      "Each member has a role from its start, in its protocol's words, and the run is the same")
+  void roles() throws IOException {
+    assertThat(view("view", "raft-failover"))
+        .contains("starts, as follower of term 0", "becomes leader of term")
+        .doesNotContain("of epoch");
+    assertThat(view("view", "automatic-failover"))
+        .contains("starts, as follower of epoch 1")
+        .doesNotContain("becomes promote");
+    assertThat(view("view", "two-coordinators-terms")).contains("starts, as follower of term 0");
+    Scenario raft = Lessons.scenarios().stream()
+        .filter(scenario -> scenario.name().equals("raft-failover"))
+        .findFirst()
+        .orElseThrow();
+    assertThat(view("view", "raft-failover", "--trace"))
+        .isEqualTo(TraceJson.write(raft.run(1).trace()));
   }
 
   @Test

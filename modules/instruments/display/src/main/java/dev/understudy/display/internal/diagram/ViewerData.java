@@ -1,6 +1,7 @@
 package dev.understudy.display.internal.diagram;
 
 import dev.understudy.cluster.internal.Traces;
+import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
 import dev.understudy.cluster.trace.TraceEvent.ClientCalled;
@@ -12,6 +13,7 @@ import dev.understudy.cluster.trace.TraceEvent.FaultEnded;
 import dev.understudy.cluster.trace.TraceEvent.FaultKind;
 import dev.understudy.cluster.trace.TraceEvent.RoleChanged;
 import dev.understudy.cluster.trace.TraceEvent.Sent;
+import dev.understudy.cluster.trace.TraceEvent.Started;
 import dev.understudy.display.TraceViewer;
 import dev.understudy.display.internal.markup.Palette;
 import dev.understudy.display.internal.markup.RoleColours;
@@ -31,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,7 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>
  * a message   id, the other lane, why it was lost
- * a role      the role, its epoch
+ * a role      the role, its epoch; also for a start whose role is known
  * a fault     its number, its kind, the lanes it touches
  * a call      its number; if it ended, whether it was acknowledged, and its result
  * </pre>
@@ -61,16 +64,18 @@ public final class ViewerData {
   private final List<TraceEvent> kept;
   private final List<Lane> lanes;
   private final Wording wording;
+  private final ViewerRoles roles;
   private final Map<String, Integer> laneNumbers = new TreeMap<>();
   private final Map<String, Integer> bodies = new LinkedHashMap<>();
 
-  public ViewerData(Trace whole, int mostEvents, Duration moment) {
+  public ViewerData(Trace whole, int mostEvents, Duration moment, List<NodeSummary> starts) {
     this.trace = Traces.drawable(whole);
     this.forgotten = Traces.forgotten(whole);
     this.kept = kept(trace.events(), mostEvents);
     this.moment = moment;
     this.lanes = Lanes.of(trace);
     this.wording = new Wording(trace, new Selection());
+    this.roles = new ViewerRoles(trace, wording, starts);
     lanes.forEach(lane -> laneNumbers.put(lane.name(), laneNumbers.size()));
   }
 
@@ -79,7 +84,7 @@ public final class ViewerData {
     int cut = Math.max(0, all.size() - most);
     Map<String, TraceEvent> lasting = new LinkedHashMap<>();
     for (TraceEvent event : all.subList(0, cut)) {
-      if (event instanceof RoleChanged) {
+      if (event instanceof RoleChanged || (event instanceof Started start && !start.client())) {
         lasting.remove("role " + event.where());
         lasting.put("role " + event.where(), event);
       } else if (event instanceof FaultBegan began) {
@@ -109,6 +114,7 @@ public final class ViewerData {
         json.writeStartArray();
         json.writeString(lane.name());
         json.writeBoolean(lane.client());
+        json.writeString(roles.epochWord(lane.name()));
         json.writeEndArray();
       }
       json.writeEndArray();
@@ -143,8 +149,8 @@ public final class ViewerData {
 
   private void writeLooks(JsonGenerator json) {
     json.writeObjectPropertyStart("roles");
-    RoleColours colours = new RoleColours(roles());
-    for (String role : new TreeSet<>(roles())) {
+    RoleColours colours = new RoleColours(roleNames());
+    for (String role : new TreeSet<>(roleNames())) {
       json.writeObjectPropertyStart(role);
       json.writeStringProperty("colour", colours.of(role));
       json.writeBooleanProperty("leads", Palette.isLeading(role));
@@ -176,12 +182,10 @@ public final class ViewerData {
     json.writeEndObject();
   }
 
-  private Set<String> roles() {
-    Set<String> roles = new LinkedHashSet<>();
-    kept.stream()
-        .filter(RoleChanged.class::isInstance)
-        .forEach(event -> roles.add(((RoleChanged) event).role()));
-    return roles;
+  private Set<String> roleNames() {
+    Set<String> names = new LinkedHashSet<>();
+    kept.forEach(event -> roles.takenAt(event).map(RoleChanged::role).ifPresent(names::add));
+    return names;
   }
 
   private void write(JsonGenerator json, TraceEvent event) {
@@ -189,7 +193,12 @@ public final class ViewerData {
     json.writeNumber(event.atNanos());
     json.writeString(event.getClass().getSimpleName());
     json.writeNumber(lane(event.where()));
-    if (event instanceof Sent e) {
+    Optional<RoleChanged> role = roles.takenAt(event);
+    if (role.isPresent()) {
+      json.writeString(roles.text(event, role.get()));
+      json.writeString(role.get().role());
+      json.writeNumber(role.get().epoch());
+    } else if (event instanceof Sent e) {
       writeMessage(json, e.message(), e.id(), e.to());
     } else if (event instanceof Delivered e) {
       writeMessage(json, e.message(), e.id(), e.from());
@@ -212,10 +221,7 @@ public final class ViewerData {
   }
 
   private void writePairing(JsonGenerator json, TraceEvent event) {
-    if (event instanceof RoleChanged e) {
-      json.writeString(e.role());
-      json.writeNumber(e.epoch());
-    } else if (event instanceof FaultBegan e) {
+    if (event instanceof FaultBegan e) {
       writeFault(json, e.fault(), e.kind(), e.nodes());
     } else if (event instanceof FaultEnded e) {
       writeFault(json, e.fault(), e.kind(), e.nodes());
