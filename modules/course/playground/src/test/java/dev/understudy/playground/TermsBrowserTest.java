@@ -24,7 +24,7 @@ class TermsBrowserTest {
         choose(position);
         const voter = [...detail.querySelectorAll('dl:last-of-type dt')].find((name) => name.textContent === laneName(event[LANE]));
         const shown = voter.nextSibling.textContent, term = /term=(\\d+)/.exec(bodyOf(event)[0])[1];
-        return shown.endsWith(', epoch ' + term) ? 'right' : `${shown} in term ${term}`;
+        return shown.endsWith(', term ' + term) ? 'right' : `${shown} in term ${term}`;
       }).join()
       """;
 
