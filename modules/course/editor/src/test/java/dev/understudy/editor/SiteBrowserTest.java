@@ -7,6 +7,7 @@ import dev.understudy.notebook.site.SiteFolder;
 import io.vertx.core.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -54,6 +55,7 @@ class SiteBrowserTest {
       |---|---|
       | lease server | grants a lease, and one lease at a time |
       | permit, lease | expires |
+      | durable | outlasts a crash |
       """;
 
   private static Chromium browser;
@@ -72,8 +74,10 @@ class SiteBrowserTest {
     Files.writeString(folder.resolve("docs/GLOSSARY.md"), GLOSSARY);
     Files.writeString(
         folder.resolve("docs/LEASES.md"), "# Lease\n\nA lease, a lease, a release.\n");
+    Files.writeString(folder.resolve("docs/DISKS.md"), "# What durability costs\n");
     site = folder.resolve("site");
-    SiteFolder.write(Site.of(folder), site, "list");
+    Map<String, byte[]> javadoc = Map.of("javadoc/dev/toy/Durability.html", new byte[0]);
+    SiteFolder.write(Site.of(folder, javadoc, "", Map.of(), _ -> {}), site, "list");
     browser = new Chromium(folder.resolve("browser"));
     browser.show(390, 1400, "light");
   }
@@ -117,7 +121,8 @@ class SiteBrowserTest {
   }
 
   @Test
-  @DisplayName("A search for a term finds its row of the glossary first")
+  @DisplayName(
+      "A search for a term finds its row of the glossary first, and a class after its lesson")
   void term() throws Exception {
     open("search.html");
     browser.click("#words");
@@ -126,6 +131,12 @@ class SiteBrowserTest {
     browser.follow("#found a");
     assertThat(browser.evaluate("document.querySelector(':target').cells[0].textContent"))
         .isEqualTo("permit, lease");
+    open("search.html");
+    browser.click("#words");
+    browser.type("durability");
+    assertThat(browser.evaluate(
+            "[...document.querySelectorAll('#found a')].map((a) => a.text).join()"))
+        .isEqualTo("durable,What durability costs,Durability");
   }
 
   @Test

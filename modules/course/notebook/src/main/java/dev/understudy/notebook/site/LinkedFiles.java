@@ -16,7 +16,7 @@ import org.jsoup.nodes.Entities;
  */
 public final class LinkedFiles {
   private static final String PUBLIC = "(CHANGELOG|CONTRIBUTING|SECURITY)\\.md|LICENSE"
-      + "|benchmarks/(README\\.md|results/[\\w-]+\\.json)"
+      + "|benchmarks/(README\\.md|results/[\\w-]+\\.json|src/main/[\\w/]+\\.java)"
       + "|docs/histories/[\\w-]+\\.(log|edn|jsonl)"
       + "|starter/(README\\.md|pom\\.xml|src/[\\w/]+\\.java)"
       + "|modules/[\\w/-]+/(PROMISES\\.md|src/main/[\\w/-]+(\\.java|/allowed\\.txt))"

@@ -29,7 +29,7 @@ final class Search {
     pages.forEach(page -> search.addSections(page, subjects.apply(page)));
     attached.stream().filter(file -> file.matches(CLASS_PAGE)).sorted().forEach(file -> {
       String name = file.replaceAll(".*/|\\.html", "");
-      search.add(file, name, "Javadoc").parent().attr("hidden", true);
+      search.add(file, name, "Javadoc").parent().addClass("class").attr("hidden", true);
     });
     return search.page;
   }

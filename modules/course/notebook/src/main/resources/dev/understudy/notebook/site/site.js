@@ -101,10 +101,11 @@ addEventListener('beforeprint', () => {
 });
 
 const FILLERS = /^(a|an|the|of|in|to|is|are|and|or|vs|do|does|what|how|why)$/;
-/** What British and American spelling write differently. */
+/** What British and American spelling write differently, and a property as a noun and as an adjective. */
 const SPELLINGS = [
   [/([iy])[sz](?=e|a|ing)/g, '$1[sz]'], [/(?<=\w{3})ou?r/g, 'ou?r'], [/en[cs]e/g, 'en[cs]e'], [/(?<=\w\w)t(re|er)$/, 't(?:re|er)'],
   [/ell?(?=ed|ing)/g, 'ell?'], [/gr[ae]y/g, 'gr[ae]y'], [/dge?ment/g, 'dge?ment'], [/(?<=\w{3})og(ue)?$/, 'og(?:ue)?'],
+  [/(?<=\w{3})ab(le|ility)$/, 'ab(?:le|ility)'],
 ];
 
 /** The pattern of a word: in either spelling, and also in the singular. */
@@ -122,13 +123,13 @@ function terms(query) {
     .map((source) => ({ part: new RegExp(source, 'i'), whole: new RegExp(`\\b${source}(?:e?s)?\\b`, 'gi') }));
 }
 
-/** Each word must occur. It counts most in a title or a lesson's subjects, and more if it is a whole word. */
+/** Each word must occur. It counts most in a title or a lesson's subjects, and more if it is a whole word. A class named after a subject follows its lesson. */
 function score({ entry, title, text }, wanted) {
   if (!wanted.slice(0, -1).every(({ part }) => part.test(title) || part.test(text))) return 0;
   const isPart = entry.matches(PART_OF_SECTION);
   const weight = ({ part, whole }) => Math.log(1 + (text.match(whole)?.length ?? 0))
     + (isPart ? 0 : Number(part.test(title)) + (title.match(whole) ? 3 + 3 * entry.matches('.whole') : 0));
-  const isTitle = !isPart && !entry.firstChild.textContent.replace(wanted.at(-1).whole, '');
+  const isTitle = !isPart && !entry.matches('.class') && !entry.firstChild.textContent.replace(wanted.at(-1).whole, '');
   return wanted.reduce((sum, term) => sum + weight(term), isTitle ? 20 : 1) + (entry.matches('.term') ? termScore(title, wanted) : 0);
 }
 

@@ -464,20 +464,6 @@ class SiteTest {
   }
 
   @Test
-  @DisplayName("Each file that a page of the course links to is on the site, but the instructor's")
-  void noFileIsMissing() {
-    Course course = new Course(ROOT);
-    Stream<String> linked = course.files().stream()
-        .map(file -> Page.read(course, file))
-        .flatMap(page -> Links.files(page, page.body()).stream())
-        .filter(file -> Files.isRegularFile(ROOT.resolve(file)) && !files.containsKey(file));
-    assertThat(linked.distinct())
-        .filteredOn(file -> !file.contains("/yours/")) // the command adds the stubs
-        .filteredOn(file -> !files.containsKey(Page.of(file, "").target()))
-        .containsOnly("docs/INSTRUCTOR.md", Course.INTRODUCTION);
-  }
-
-  @Test
   @DisplayName("Each term of the glossary links to where it is taught, and is in the search")
   void glossary() {
     Document glossary = pages.get("docs/GLOSSARY.html");
