@@ -5,8 +5,10 @@ import dev.understudy.http.GuardedServer;
 import dev.understudy.http.Token;
 import dev.understudy.notebook.JavaCommand;
 import dev.understudy.notebook.PageServer;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.function.BiConsumer;
  * GET /api/file              the notebook and its version
  * PUT /api/file?version=V    saves it, unless the file is no longer that version
  * GET /api/cells             a WebSocket to a new JVM that runs cells
+ * GET /api/presence          a silent WebSocket, by whose end a page knows that the server is gone
  * </pre>
  */
 public final class NotebookEditor implements PageServer.Extension {
@@ -65,11 +68,16 @@ public final class NotebookEditor implements PageServer.Extension {
             "/api/cells",
             guarded(
                 token,
-                (exchange, file) -> exchange
-                    .request()
-                    .toWebSocket()
-                    .onSuccess(socket -> CellSocket.connect(vertx, socket, java, file.folder()))
-                    .onFailure(plain -> exchange.refuse(400, "ask for a WebSocket"))));
+                (exchange, file) -> upgrade(exchange)
+                    .onSuccess(socket -> CellSocket.connect(vertx, socket, java, file.folder()))))
+        .on("GET", "/api/presence", guarded(token, (exchange, _) -> upgrade(exchange)));
+  }
+
+  private static Future<ServerWebSocket> upgrade(Exchange exchange) {
+    return exchange
+        .request()
+        .toWebSocket()
+        .onFailure(plain -> exchange.refuse(400, "ask for a WebSocket"));
   }
 
   /**

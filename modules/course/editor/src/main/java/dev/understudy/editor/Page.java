@@ -23,6 +23,7 @@ final class Page {
       "notebook.js",
       "notebook-cell.js",
       "notebook-dock.js",
+      "notebook-draft.js",
       "notebook-java.js",
       "notebook-server.js",
       "notebook.css");

@@ -32,6 +32,8 @@ export class CodeCell {
   javadoc = element('pre', { className: 'javadoc' });
   /** The fold around the stored answer to a prediction. A run takes it off the page, but it still says whether the answer is known. */
   #answer;
+  /** While the cell of a prediction runs, what it had before: `json` and the `nodes` of its outputs. Otherwise null. */
+  #beforeRun = null;
   /** The fold around the editor, or null. Opening it leaves the notebook's mark as it is. */
   #fold = null;
 
@@ -58,6 +60,12 @@ export class CodeCell {
     return this.#answer && !this.#answer.open;
   }
 
+  /** What a save and a draft keep. A prediction without outputs has no fold, so it keeps the old ones until its run has ended. */
+  get saved() {
+    const nodes = this.#beforeRun?.nodes ?? [...this.outputs.children];
+    return { json: { ...this.json, ...this.#beforeRun?.json }, html: nodes.map((node) => node.outerHTML).join('') };
+  }
+
   focus() {
     if (this.#fold?.open === false) this.#fold.firstChild.focus({ preventScroll: true });
     else this.editor.focus();
@@ -68,8 +76,22 @@ export class CodeCell {
   }
 
   clearOutputs(executionCount) {
+    const { outputs, execution_count } = this.json;
+    if (this.#answer) this.#beforeRun = { json: { outputs, execution_count }, nodes: [...this.outputs.children] };
     Object.assign(this.json, { outputs: [], execution_count: executionCount });
     this.outputs.replaceChildren();
+  }
+
+  onRunEnded() {
+    this.#beforeRun = null;
+  }
+
+  /** Java has ended during the run. */
+  onRunCutOff() {
+    if (!this.#beforeRun) return;
+    Object.assign(this.json, this.#beforeRun.json);
+    this.outputs.replaceChildren(...this.#beforeRun.nodes);
+    this.#beforeRun = null;
   }
 
   addOutput({ output, html }) {
@@ -127,7 +149,8 @@ export class CodeCell {
 
 /** The newest output of a cell, as a value that `updateDisplay` or the frames of a live picture replace. */
 export class Displayed {
-  hasChanged = false;
+  /** True for a live picture that has not ended. */
+  isMoving = false;
   #json;
   #view;
 
@@ -142,8 +165,8 @@ export class Displayed {
   }
 
   /** Leaves a picture in its place. A new one would be blank until it has loaded, and forget its size and where it was scrolled to. */
-  replace({ output, html }) {
-    this.hasChanged = true;
+  replace({ output, html, isMoving }) {
+    this.isMoving = isMoving;
     Object.assign(this.#json, output);
     const next = element('div', { innerHTML: html }).firstElementChild;
     const parts = [...next.childNodes];

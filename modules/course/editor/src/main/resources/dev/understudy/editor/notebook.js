@@ -1,8 +1,9 @@
 // Replaces the cells of a notebook's page with cells that can be edited, run and saved.
 import { CodeCell, Displayed, button, element } from '/notebook-cell.js';
 import { Dock } from '/notebook-dock.js';
+import { draft, dropDraft, leaveDraft, pageOfOtherDraft, watchServer } from '/notebook-draft.js';
 import { Java } from '/notebook-java.js';
-import { address, call, draft, leaveDraft } from '/notebook-server.js';
+import { address, call } from '/notebook-server.js';
 
 const MAX_SPOKEN = 400; // characters of one cell's output
 const PROMPT = /^(Predict|Try it|Question)\b/;
@@ -10,6 +11,7 @@ const PROMPT = /^(Predict|Try it|Question)\b/;
 const main = document.querySelector('main[data-notebook]');
 const status = element('span', { className: 'status', role: 'status' });
 const problem = element('div', { className: 'problem', role: 'alert' });
+const restored = element('div', { className: 'restored', role: 'status' });
 const news = element('div', { className: 'news', role: 'log' }); // heard, not seen
 const dock = new Dock();
 const java = new Java(() => `ws://${location.host}${address('cells')}`, onJavaEnded, onUpdate);
@@ -110,31 +112,32 @@ async function execute(cell) {
     if (answer.id) displayed.set(answer.id, new Displayed(cell));
     changed();
   });
-  if (!done) return;
+  if (!done) {
+    cell.onRunCutOff();
+    changed();
+    return;
+  }
+  cell.onRunEnded();
   const hasFailed = cell.json.outputs.some((output) => output.output_type === 'error');
   cell.state = hasFailed ? 'failed' : 'done';
   if (hasFailed && !cell.json.metadata.tags?.includes('raises-exception')) {
     cancelWaiting();
     cell.outputs.scrollIntoView({ block: 'nearest' });
-    if (codeCells().slice(0, number).some(({ state, source }) => !state && source)) {
-      cell.outputs.prepend(element('p', { className: 'problem' }, 'Earlier cells have not run yet: use "Run to here".'));
-    }
   } else {
     cell.revealAnswer();
   }
   const pictures = [...cell.outputs.querySelectorAll('img')].map(({ alt }) => `Picture: ${alt}. `);
   announce(`Cell ${number} ${cell.state}. ${pictures.join('')}${cell.outputs.innerText}`);
-  refresh();
+  changed();
 }
 
 function onUpdate(answer) {
   const value = displayed.get(answer.replaces);
   if (!value) return;
   value.replace(answer);
-  if (value === [...displayed.values()].findLast(({ hasChanged, image }) => hasChanged && image)) {
-    if (value.cell.state === 'running') dock.clear();
-    else dock.show(value.image);
-  }
+  const newest = [...displayed.values()].findLast(({ isMoving, image }) => isMoving && image);
+  if (newest && newest.cell.state !== 'running') dock.show(newest.image);
+  else dock.clear();
   if (codeCells().some(({ state }) => state === 'running')) { // otherwise a page with a moving picture could never say "Saved"
     changed();
     showWatched();
@@ -210,7 +213,7 @@ function onKey(event) {
 }
 
 const keptCells = () => cells.filter((cell) => cell.source !== '');
-const fileText = () => JSON.stringify({ ...notebook, cells: keptCells().map((cell) => cell.json) });
+const fileText = () => JSON.stringify({ ...notebook, cells: keptCells().map((cell) => (cell.saved ?? cell).json) });
 
 function save() {
   saves = saves.then(async () => {
@@ -218,7 +221,9 @@ function save() {
     try {
       ({ version } = await call(address('file', { version }), { method: 'PUT', body: fileText() }));
       savedChanges = upTo;
-      leaveDraft(null);
+      dropDraft();
+      watchServer();
+      restored.replaceChildren();
       problem.replaceChildren();
     } catch (refusal) {
       problem.replaceChildren(`Not saved. ${refusal.message} `, downloadLink());
@@ -236,14 +241,28 @@ function downloadLink() {
 
 function onLeave(event) {
   if (!navigator.userActivation.hasBeenActive) return; // the browser would not ask, so an earlier draft stays
-  const isSaved = changes === savedChanges;
-  if (!isSaved) event.preventDefault();
-  leaveDraft(isSaved ? null : { text: fileText(), version, html: keptCells().map((cell) => (cell.outputs ?? cell.element).innerHTML) });
+  if (changes === savedChanges) return;
+  event.preventDefault();
+  leaveDraft({ text: fileText(), version, html: keptCells().map((cell) => cell.saved?.html ?? cell.element.innerHTML) });
+}
+
+function announceDraft(isFileNewer) {
+  const drop = () => {
+    removeEventListener('beforeunload', onLeave);
+    dropDraft();
+    location.reload();
+  };
+  restored.append('This is not the saved file, but your unsaved work from before ./lab ended. ');
+  if (isFileNewer) restored.append('The file has changed since, so you cannot save over it. ', downloadLink(), ' ');
+  restored.append(button('Drop the draft', drop, 'Show the saved file'));
+  changed();
 }
 
 async function open() {
+  const stored = await call(address('file'));
   const unsaved = draft();
-  const file = unsaved ?? await call(address('file'));
+  const file = unsaved ?? stored;
+  watchServer();
   notebook = JSON.parse(file.text);
   version = file.version;
   cells = notebook.cells.map((json, index) => (json.cell_type === 'code'
@@ -253,16 +272,18 @@ async function open() {
   main.before(element('div', { className: 'toolbar' },
     button('Run all', () => run(codeCells())), button('Interrupt', interrupt),
     button('Restart', () => { restart(); announce('Java has restarted.'); }, 'Forget all variables and classes'),
-    button('Save', save, 'Ctrl+S'), status, problem, news, dock.element));
+    button('Save', save, 'Ctrl+S'), status, restored, problem, news, dock.element));
   main.addEventListener('toggle', hideExplanations, { capture: true });
   new ResizeObserver(() => { focusScrollers(); showWatched(); }).observe(main);
   for (const type of ['keydown', 'pointerdown', 'wheel']) addEventListener(type, () => { watched = []; }, { capture: true });
   if (codeCells().length === 0) addBelow(cells.at(-1));
   addEventListener('beforeunload', onLeave);
   addEventListener('keydown', onKey);
-  if (unsaved) changed();
+  if (unsaved) announceDraft(unsaved.version !== stored.version);
   refresh();
   document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView(); // the heading is a new element
 }
 
-if (main) open().catch((refusal) => main.before(element('p', { className: 'problem' }, refusal.message)));
+const elsewhere = await pageOfOtherDraft();
+if (elsewhere) location.replace(elsewhere);
+else if (main) open().catch((refusal) => main.before(element('p', { className: 'problem' }, refusal.message)));

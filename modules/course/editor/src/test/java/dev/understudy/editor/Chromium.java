@@ -58,6 +58,7 @@ public final class Chromium implements AutoCloseable {
   private WebSocket socket;
   private String session;
   private int questions;
+  private int arrivals; // at a new page
   private boolean isLoading;
   private boolean isDownloading;
 
@@ -104,6 +105,15 @@ public final class Chromium implements AutoCloseable {
     }
   }
 
+  /** Opens a page whose script leads to another one, and waits until the browser is there. */
+  void openAndBeSentOn(URI page) throws Exception {
+    int before = arrivals;
+    ask("Page.navigate", new JsonObject().put("url", page.toString()));
+    while (arrivals < before + 2) {
+      receive("the request for a page that leads to another one");
+    }
+  }
+
   /** Loads the page again, and waits for that. */
   public void reload() throws Exception {
     isLoading = true;
@@ -143,6 +153,7 @@ public final class Chromium implements AutoCloseable {
     if (message == null || message.containsKey("error")) {
       throw new IOException(question + " was answered with " + message);
     }
+    arrivals += message.getString("method", "").equals("Page.frameNavigated") ? 1 : 0;
     isLoading &= !message.getString("method", "").equals("Page.loadEventFired");
     isDownloading &= !(message.getString("method", "").equals("Browser.downloadProgress")
         && message.getJsonObject("params").getString("state").equals("completed"));

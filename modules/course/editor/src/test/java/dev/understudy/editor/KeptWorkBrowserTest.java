@@ -79,6 +79,18 @@ class KeptWorkBrowserTest {
     await(".status", "Saved");
   }
 
+  /** Returns when the browser has noticed the end of the old server, as it has before a person can act. */
+  private void restartServer() throws Exception {
+    browser.evaluate("""
+        new Promise((resolve) => {
+          window.witness = new WebSocket(`ws://${location.host}/api/presence?notebook=votes.ipynb&token=${localStorage.token}`);
+          witness.onopen = () => resolve();
+        })""");
+    served.close();
+    browser.until("witness.readyState === WebSocket.CLOSED");
+    served = served.again();
+  }
+
   /** Runs the last cell, and returns why that is refused. */
   private static String refusalOfRun() throws Exception {
     browser.click(LAST + "[name=Run]");
@@ -122,19 +134,69 @@ class KeptWorkBrowserTest {
     open(ServedNotebook.TEXT);
     runInNewCell("6 * 7");
     await(LAST + ".number", "done");
-    served.close();
-    served = served.again();
+    restartServer();
     browser.open(served.page());
     browser.until("document.querySelector('.status')");
     assertThat(textOf("main")).contains("6 * 7", "42");
     assertThat(textOf(".status")).isEqualTo("Not saved");
     save();
     assertThat(served.file()).content().contains("6 * 7", "\"42\"");
+    assertThat(textOf(".restored")).isEmpty();
 
     append(" + 1");
     browser.reload();
     browser.until("document.querySelector('.status')");
     assertThat(textOf("main")).as("a reload drops edits").doesNotContain("+ 1");
+  }
+
+  @Test
+  @DisplayName("An edit that the reader has left behind does not come back after a restart")
+  void discarded() throws Exception {
+    open(ServedNotebook.TEXT);
+    append(" + 1");
+    Files.writeString(served.project().resolve("README.md"), "A page without scripts.");
+    browser.open(served.page().resolve("README.md"));
+    Files.writeString(served.file(), PREDICTION);
+    served.close();
+    served = served.again();
+    browser.open(served.page());
+    browser.until("document.querySelector('.status')");
+    assertThat(textOf("main")).contains("How many?").doesNotContain("+ 1");
+    assertThat(textOf(".status")).isEqualTo("Saved");
+  }
+
+  @Test
+  @DisplayName("A draft opens in its own notebook, says what it is, and can be dropped for good")
+  void draft() throws Exception {
+    open(ServedNotebook.TEXT);
+    append(" + 1");
+    restartServer();
+    Files.writeString(served.file(), PREDICTION);
+    browser.reload();
+    assertThat(textOf("body")).contains("Paste the whole address").doesNotContain("{");
+    browser.openAndBeSentOn(served.server().withToken("/"));
+    await(".status", "Not saved");
+    assertThat(textOf("main")).contains("nodes * 100 + 1");
+    assertThat(textOf(".restored")).contains("not the saved file", "has changed since");
+
+    browser.follow(".restored button");
+    await(".status", "Saved");
+    assertThat(textOf("body")).contains("How many?").doesNotContain("+ 1", "not the saved file");
+  }
+
+  @Test
+  @DisplayName("A prediction keeps its fold through a save and a restart during its run")
+  void predictionThatIsCutOff() throws Exception {
+    open(PREDICTION.replace("3 * 100", "new java.util.concurrent.Semaphore(0).acquire();"));
+    browser.click("[name=Run]");
+    await(".status", "Running");
+    browser.pressWithControl("s");
+    browser.click("[name=Restart]");
+    await(".number", "not run");
+    assertThat(textOf(".outputs")).contains("Show the answer").doesNotContain("300");
+    save();
+    assertThat(Notebook.read(served.file()).codeCells().getFirst().answersPrediction())
+        .isTrue();
   }
 
   @Test

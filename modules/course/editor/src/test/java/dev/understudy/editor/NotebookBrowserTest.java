@@ -209,9 +209,15 @@ class NotebookBrowserTest {
         """;
     pasteInNewCell(show.formatted("Several cells"));
     browser.until("/at [1-9]/.test(document.querySelector('.outputs img')?.alt)");
-    pasteInNewCell("\n".repeat(100) + "cluster.close();");
+    pasteInNewCell("\n".repeat(100) + "int later;");
     await(LAST + ".number", "done");
     awaitInView(".dock img");
+    pasteInNewCell("cluster.close();");
+    await(LAST + ".number", "done");
+    browser.until("document.querySelector('.outputs .in-words')"); // only the last frame has it
+    assertThat(browser.evaluate("document.querySelector('.dock').hidden"))
+        .as("a picture that has ended covers no text")
+        .isEqualTo(true);
     pasteInNewCell(
         show.formatted("One cell") + "cluster.close(); System.out.print(\"-\\n\".repeat(99));");
     await(LAST + ".number", "done");
@@ -223,7 +229,7 @@ class NotebookBrowserTest {
 
     assertThat(Notebook.read(served.file()).codeCells())
         .extracting(cell -> cell.outputs().size())
-        .containsExactly(0, 0, 1, 0, 2);
+        .containsExactly(0, 0, 1, 0, 0, 2);
     assertThat(served.file())
         .content()
         .contains("closed at")
@@ -238,6 +244,9 @@ class NotebookBrowserTest {
     await(LAST + ".outputs", "busy");
     press("", "Interrupt");
     await(LAST + ".number", "failed");
+    assertThat(visibleText())
+        .as("the cells above are not the cause")
+        .doesNotContain("Run to here\"");
     runInNewCell("pid");
     await(LAST + ".number", "done");
     String pid = (String) browser.evaluate("document.querySelector('.value').innerText");
@@ -246,7 +255,7 @@ class NotebookBrowserTest {
     java.onExit().get();
     press(LAST, "Run");
     await(LAST + ".outputs", "cannot find symbol");
-    await(LAST + ".problem", "have not run yet");
+    await(LAST + ".outputs", "The cells above must run first");
     await("[role=log]", "Cell 4 failed.");
     save();
   }

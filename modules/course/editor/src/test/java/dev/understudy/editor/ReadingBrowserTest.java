@@ -69,7 +69,7 @@ class ReadingBrowserTest {
   }
 
   @Test
-  @DisplayName("A link leads from the notebook's own folder to a file, and to a section")
+  @DisplayName("A link leads from the notebook's own folder to a file, a section and a line")
   void links() throws Exception {
     Files.writeString(served.project().resolve("README.md"), "# The project");
     Files.writeString(
@@ -92,15 +92,24 @@ class ReadingBrowserTest {
     browser.evaluate("scrollTo(0, 0)");
     browser.follow("main a");
     assertThat(valueOf("h1", "innerText")).isEqualTo("The project");
+
+    String lines = "// <b>\n".repeat(200);
+    Files.writeString(served.project().resolve("Toy.java"), lines + "int found;\n" + lines);
+    open(prose("[found](../Toy.java#line=200)"), code("1"));
+    browser.follow("main a");
+    assertThat(valueOf(":target", "nextSibling.textContent")).isEqualTo("int");
+    assertInView(":target");
   }
 
   @Test
   @DisplayName("A table of 100 characters fits a laptop, and a tap enlarges a picture on a phone")
   void widths() throws Exception {
     String svg = "<svg xmlns='http://www.w3.org/2000/svg' width='800' height='99'/>";
+    String reply = "not yet: " + "think again ".repeat(30);
     open(code(
         "1",
         JsonObject.of("output_type", "stream", "name", "stdout", "text", "x".repeat(100)),
+        JsonObject.of("output_type", "display_data", "data", JsonObject.of("text/plain", reply)),
         JsonObject.of("output_type", "display_data", "data", JsonObject.of("image/svg+xml", svg))));
     assertThat(valueOf(".stdout pre", "scrollWidth"))
         .isEqualTo(valueOf(".stdout pre", "clientWidth"));
@@ -108,6 +117,9 @@ class ReadingBrowserTest {
     assertThat((int) valueOf(".outputs img", "width")).isLessThan(390);
     browser.click(".outputs img");
     assertThat(valueOf(".outputs img", "width")).isEqualTo(800);
+    assertThat(valueOf(".value pre", "scrollWidth"))
+        .as("the reply of a quiz wraps")
+        .isEqualTo(valueOf(".value pre", "clientWidth"));
     assertThat(valueOf("html", "scrollWidth")).isEqualTo(390);
   }
 

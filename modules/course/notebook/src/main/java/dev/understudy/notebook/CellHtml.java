@@ -62,7 +62,13 @@ public record CellHtml(UnaryOperator<String> markdown, UnaryOperator<String> for
     if (output instanceof CellOutput.Raised raised) {
       return output("error", preformatted(String.join("\n", raised.traceback())));
     }
-    return output("value", shown(((CellOutput.Shown) output).content()));
+    Map<String, String> content = ((CellOutput.Shown) output).content();
+    return output(isOneLine(content) ? "value line" : "value", shown(content));
+  }
+
+  /** Such a value, like the reply of a quiz, has nothing to line up with, so it may wrap. */
+  private static boolean isOneLine(Map<String, String> content) {
+    return content.size() == 1 && content.getOrDefault("text/plain", "").lines().count() == 1;
   }
 
   private static String source(String source) {

@@ -23,13 +23,18 @@ final class NearbyFiles {
 
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final Map<String, String> TYPES = new TreeMap<>(Map.of(
-      "html", "text/html; charset=utf-8",
-      "png", "image/png",
-      "svg", "image/svg+xml",
-      "java", TEXT,
-      "json", TEXT,
-      "jsonl", TEXT,
-      "txt", TEXT));
+      "html",
+      "text/html; charset=utf-8",
+      "png",
+      "image/png",
+      "svg",
+      "image/svg+xml",
+      "json",
+      TEXT,
+      "jsonl",
+      TEXT,
+      "txt",
+      TEXT));
 
   private final Path root;
 
@@ -57,7 +62,7 @@ final class NearbyFiles {
       boolean isShown = file.startsWith(root)
           && Stream.of(root.relativize(file).toString().split("[/\\\\]"))
               .noneMatch(name -> name.startsWith("."))
-          && (isMarkdown(file) || TYPES.containsKey(end(file)))
+          && (isMadePage(file) || TYPES.containsKey(end(file)))
           && Files.isRegularFile(file);
       return isShown ? Optional.of(file) : Optional.empty();
     } catch (InvalidPathException none) {
@@ -66,15 +71,18 @@ final class NearbyFiles {
   }
 
   private static Sent sent(Path file, Map<String, String> links) throws IOException {
-    if (isMarkdown(file)) {
-      String page = HtmlPage.ofMarkdown(file, EditedText.read(file, NotebookException::new), links);
+    if (isMadePage(file)) {
+      String text = EditedText.read(file, NotebookException::new);
+      String page = end(file).equals("md")
+          ? HtmlPage.ofMarkdown(file, text, links)
+          : HtmlPage.ofJava(file, text, links);
       return new Sent(TYPES.get("html"), page.getBytes(StandardCharsets.UTF_8));
     }
     return new Sent(TYPES.get(end(file)), Files.readAllBytes(file));
   }
 
-  private static boolean isMarkdown(Path file) {
-    return end(file).equals("md");
+  private static boolean isMadePage(Path file) {
+    return end(file).equals("md") || end(file).equals("java");
   }
 
   private static String end(Path file) {

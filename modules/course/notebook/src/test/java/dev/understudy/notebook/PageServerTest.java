@@ -134,7 +134,7 @@ class PageServerTest {
       }
       get(server.withToken("/"));
       assertThat(get(server.address().resolve("yours/Homework.java")).body())
-          .isEqualTo("class Homework {}");
+          .contains("class</span> Homework {}");
     }
   }
 

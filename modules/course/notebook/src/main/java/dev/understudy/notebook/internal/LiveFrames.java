@@ -11,6 +11,11 @@ public final class LiveFrames {
 
   private LiveFrames() {}
 
+  /** True for a frame of a live picture that is not its last. */
+  public static boolean isMoving(Map<String, String> content) {
+    return content.getOrDefault("text/html", "").contains(" data-live=\"");
+  }
+
   /** The renderings of a frame without its id and its script, for files and for our own pages. */
   public static Map<String, String> plain(Map<String, String> content) {
     Map<String, String> plain = new LinkedHashMap<>(content);
