@@ -2,7 +2,7 @@
 const PAD = 12, LETTER = 7, NAME_HEIGHT = 22, MAX_TIERS = 3;
 const LONGEST_TIME = clock(events.length === 0 ? 0 : events[events.length - 1][AT]).length;
 // On a wide page the text of an event is next to the lanes. On a narrow one it is a second line, and times have fewer digits.
-const WIDE = { row: 20, markAt: 10, textAt: 14, gutter: 32 + LETTER * LONGEST_TIME, timeEnd: -2, laneShare: 0.55, minSpacing: 56 };
+const WIDE = { row: 20, markAt: 10, textAt: 14, gutter: 32 + LETTER * LONGEST_TIME, timeEnd: -2, laneShare: 0.55, minSpacing: 44 };
 const NARROW = { row: 38, markAt: 10, textAt: 31, gutter: 20 + LETTER * (LONGEST_TIME - 5), timeEnd: -5, laneShare: 1, minSpacing: 30 };
 const phone = matchMedia('(max-width: 760px)');
 const SVG = 'http://www.w3.org/2000/svg';
@@ -157,7 +157,7 @@ function drawRole(parent, front, change, at, from, to) {
   const bar = element('rect', { x: at - width / 2, y: from, width, height: to - from, rx: width / 2, fill: shade(colour), class: 'role' });
   bar.append(element('title', {}, roleInWords(change)));
   parent.append(bar);
-  const label = leads && spacing >= WIDE.minSpacing ? [change.role] : [];
+  const label = leads && spacing >= (change.role.length + 2) * LETTER ? [change.role] : [];
   if (hasEpoch(change)) {
     const rail = railOf(change.epoch);
     parent.append(element('line', { x1: at - 10, y1: from, x2: at - 10, y2: to, stroke: rail.colour, 'stroke-width': 3, 'stroke-dasharray': rail.dashes }));
