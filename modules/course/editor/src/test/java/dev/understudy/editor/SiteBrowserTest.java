@@ -55,7 +55,7 @@ class SiteBrowserTest {
       |---|---|
       | lease server | grants a lease, and one lease at a time |
       | permit, lease | expires |
-      | durable | outlasts a crash |
+      | serializable | in some order |
       """;
 
   private static Chromium browser;
@@ -74,9 +74,9 @@ class SiteBrowserTest {
     Files.writeString(folder.resolve("docs/GLOSSARY.md"), GLOSSARY);
     Files.writeString(
         folder.resolve("docs/LEASES.md"), "# Lease\n\nA lease, a lease, a release.\n");
-    Files.writeString(folder.resolve("docs/DISKS.md"), "# What durability costs\n");
+    Files.writeString(folder.resolve("docs/ORDERS.md"), "# What serializability costs\n");
     site = folder.resolve("site");
-    Map<String, byte[]> javadoc = Map.of("javadoc/dev/toy/Durability.html", new byte[0]);
+    Map<String, byte[]> javadoc = Map.of("javadoc/dev/toy/Serializability.html", new byte[0]);
     SiteFolder.write(Site.of(folder, javadoc, "", Map.of(), _ -> {}), site, "list");
     browser = new Chromium(folder.resolve("browser"));
     browser.show(390, 1400, "light");
@@ -133,10 +133,10 @@ class SiteBrowserTest {
         .isEqualTo("permit, lease");
     open("search.html");
     browser.click("#words");
-    browser.type("durability");
+    browser.type("serializability");
     assertThat(browser.evaluate(
             "[...document.querySelectorAll('#found a')].map((a) => a.text).join()"))
-        .isEqualTo("durable,What durability costs,Durability");
+        .isEqualTo("serializable,What serializability costs,Serializability");
   }
 
   @Test

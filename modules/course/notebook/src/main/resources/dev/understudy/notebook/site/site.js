@@ -105,7 +105,7 @@ const FILLERS = /^(a|an|the|of|in|to|is|are|and|or|vs|do|does|what|how|why)$/;
 const SPELLINGS = [
   [/([iy])[sz](?=e|a|ing)/g, '$1[sz]'], [/(?<=\w{3})ou?r/g, 'ou?r'], [/en[cs]e/g, 'en[cs]e'], [/(?<=\w\w)t(re|er)$/, 't(?:re|er)'],
   [/ell?(?=ed|ing)/g, 'ell?'], [/gr[ae]y/g, 'gr[ae]y'], [/dge?ment/g, 'dge?ment'], [/(?<=\w{3})og(ue)?$/, 'og(?:ue)?'],
-  [/(?<=\w{3})ab(le|ility)$/, 'ab(?:le|ility)'],
+  [/(?<=.{3})ab(le|ility)$/, 'ab(?:le|ility)'],
 ];
 
 /** The pattern of a word: in either spelling, and also in the singular. */
