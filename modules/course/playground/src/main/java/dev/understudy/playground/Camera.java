@@ -42,6 +42,7 @@ final class Camera {
   Scene scene(
       List<Scene.Line> moves,
       Verdict verdict,
+      List<Verdict> harms,
       String staleRead,
       boolean isOver,
       Function<List<Scene.Span>, String> whyNot,
@@ -64,6 +65,7 @@ final class Camera {
         termWord,
         match.map(Match::ledger).map(Scene.Writes::of).orElse(null),
         verdict,
+        harms,
         staleRead,
         isOver,
         Long.toString(trace.hash()),

@@ -4,15 +4,25 @@ import dev.understudy.blueprint.Blueprint;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.cluster.InvariantBroken;
+import dev.understudy.cluster.fault.Fault;
 import dev.understudy.election.BullyNode;
 import dev.understudy.failover.Orchestrator;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
+import dev.understudy.replication.Entry;
 import dev.understudy.replication.lesson.LogReplica;
+import dev.understudy.storage.Command;
+import dev.understudy.zoo.games.BasketGame.Shop;
+import dev.understudy.zoo.games.Harm;
 import dev.understudy.zoo.games.Match;
 import dev.understudy.zoo.games.NodeGame;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
@@ -27,7 +37,7 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
   static final Goal ANY = new Goal(Duration.ZERO, (cluster, match) -> match.check());
 
   /** After a longer fault, a suspicion is no false alarm. */
-  static final long MAX_HICCUP_MILLIS = 500;
+  static final Duration MAX_HICCUP = Duration.ofMillis(500);
 
   Goal(Duration lasting, BiConsumer<Cluster, Match> promise) {
     this(lasting, promise, false);
@@ -38,14 +48,41 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
     return new Goal(Duration.ZERO, ANY.promise, design.attachedNodes().isEmpty());
   }
 
-  /** One answer shows all that a restore has lost, so the losses of two restores do not add up. */
+  static Goal of(Harm harm) {
+    return new Goal(Duration.ZERO, (cluster, match) -> match.check(harm));
+  }
+
+  /** The server must serve again, so that the same moves do not leave its repair down for good. */
+  static Goal backWithoutWrite() {
+    return new Goal(Duration.ZERO, (cluster, match) -> {
+      if (!cluster.leaders().isEmpty()) {
+        match.check(Harm.LOST_WRITE);
+      }
+    });
+  }
+
+  /** Counts whenever the server serves, so the losses of two restores do not add up. */
   static Goal tenLost() {
     AtomicInteger known = new AtomicInteger();
     return new Goal(Duration.ZERO, (cluster, match) -> {
       int all = match.ledger().lost().size();
-      int lost = all - known.getAndSet(all);
+      int lost = cluster.leaders().isEmpty() ? 0 : all - known.getAndSet(all);
       InvariantBroken.unless(
           lost < 10, "a restore loses about 0.5 s of writes", lost + " writes are gone");
+    });
+  }
+
+  /** Each act of a shopper is one write. An item that was removed at any time does not count. */
+  static Goal lostItem() {
+    return new Goal(Duration.ZERO, (cluster, match) -> {
+      List<Shop> shops = match.acts().stream().map(Shop.class::cast).toList();
+      SortedSet<String> gone = new TreeSet<>();
+      match.ledger().lost().forEach(write -> gone.add(shops.get(write - 1).item()));
+      shops.stream().filter(shop -> !shop.adds()).map(Shop::item).forEach(gone::remove);
+      InvariantBroken.unless(
+          gone.isEmpty(),
+          "an item stays until somebody removes it",
+          () -> "the basket has lost " + String.join(" and ", gone));
     });
   }
 
@@ -53,7 +90,8 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
     return new Goal(
         Duration.ofSeconds(1),
         (cluster, match) -> InvariantBroken.unless(
-            cluster.leaders().stream().noneMatch(leader -> waitsDespiteMajority(cluster, leader)),
+            cluster.leaders().stream()
+                .noneMatch(leader -> waitsDespiteMajority(cluster, leader, match.awaitedWrite())),
             "a working majority serves its clients",
             "it has stored a write for 1 s, and alice still waits"));
   }
@@ -63,16 +101,14 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
   }
 
   static Goal staleLeader() {
-    return new Goal(Duration.ZERO, new CommittedEntry().andThen(ANY.promise));
+    return new Goal(Duration.ZERO, new CommittedEntry());
   }
 
   static Goal stuck() {
     return new Goal(
         Duration.ofSeconds(2),
         (cluster, match) -> InvariantBroken.unless(
-            !cluster
-                .read(Orchestrator.class, node -> node.state().phase())
-                .containsValue(Orchestrator.Phase.FENCE),
+            !waitsForFence(cluster),
             "a failed leader is replaced",
             "the orchestrator has waited 2 s for its fence"));
   }
@@ -91,18 +127,32 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
         && cluster.state("storage", FencedStorage.State.class).overwritten() > 0;
   }
 
-  /** Only a client's request counts, and not the entry with which a new leader begins. */
-  private static boolean waitsDespiteMajority(Cluster cluster, String leader) {
+  /** An orchestrator that is paused waits for the player, and not for its fence. */
+  private static boolean waitsForFence(Cluster cluster) {
+    return !new ClusterProbe(cluster).faults().containsValue(new Fault.Pause("orchestrator"))
+        && cluster
+            .read(Orchestrator.class, node -> node.state().phase())
+            .containsValue(Orchestrator.Phase.FENCE);
+  }
+
+  /** Only the write for which alice waits counts: a leader that restarts commits older ones again. */
+  private static boolean waitsDespiteMajority(Cluster cluster, String leader, int write) {
     LogReplica.State state = cluster.state(leader, LogReplica.State.class);
     long entriesBefore = state.commitIndex()
         + state.log().stream()
             .skip(state.commitIndex())
-            .takeWhile(entry -> entry.request() == null)
+            .takeWhile(entry -> !isWrite(entry, write))
             .count();
     long followers = state.matchIndex().values().stream()
         .filter(index -> index > entriesBefore)
         .count();
     return followers + 1 > cluster.members().size() / 2;
+  }
+
+  private static boolean isWrite(Entry entry, int write) {
+    return entry.request() != null
+        && entry.request().command() instanceof Command.Append append
+        && append.suffix().equals(" " + write);
   }
 
   static boolean isElectingAgain(Cluster cluster) {
@@ -134,27 +184,39 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
     }
   }
 
-  /** Faults that follow each other closely count as one. */
+  /** Faults that follow each other closely count as one. A node's first election is no alarm. */
   private static final class Hiccup implements BiConsumer<Cluster, Match> {
-    private long faultyMillis;
-    private long calmMillis;
+    private final Set<String> settled = new TreeSet<>(); // nodes that have known a coordinator
+    private Duration checkedAt = Duration.ZERO;
+    private Duration troubledAt = Duration.ZERO; // the last time with a fault or an election
+    private Duration faulty = Duration.ZERO;
+    private boolean isFaulty; // since the last check, which has followed the last move
     private boolean hasAlarmed;
 
     @Override
     public void accept(Cluster cluster, Match match) {
-      boolean isFaulty = !new ClusterProbe(cluster).faults().isEmpty();
-      boolean isElecting = isElectingAgain(cluster);
-      faultyMillis += isFaulty ? LiveRun.CHECK_MILLIS : 0;
-      calmMillis = isFaulty || isElecting ? 0 : calmMillis + LiveRun.CHECK_MILLIS;
+      Duration now = cluster.now();
+      faulty = isFaulty ? faulty.plus(now.minus(checkedAt)) : faulty;
+      checkedAt = now;
+      isFaulty = !new ClusterProbe(cluster).faults().isEmpty();
+      boolean isElecting = hasLostCoordinator(cluster);
       hasAlarmed |= isElecting;
-      if (calmMillis > NodeGame.TIMEOUT.toMillis()) {
-        faultyMillis = 0;
+      if (isFaulty || isElecting) {
+        troubledAt = now;
+      } else if (now.minus(troubledAt).compareTo(NodeGame.TIMEOUT) > 0) {
+        faulty = Duration.ZERO;
         hasAlarmed = false;
       }
       InvariantBroken.unless(
-          isFaulty || !hasAlarmed || faultyMillis > MAX_HICCUP_MILLIS,
+          isFaulty || !hasAlarmed || faulty.compareTo(MAX_HICCUP) > 0,
           "only a failed coordinator is suspected",
           "a hiccup has started an election");
+    }
+
+    private boolean hasLostCoordinator(Cluster cluster) {
+      Map<String, String> known = cluster.read(BullyNode.class, BullyNode::knownLeader);
+      known.keySet().stream().filter(node -> !known.get(node).isEmpty()).forEach(settled::add);
+      return settled.stream().map(known::get).anyMatch(""::equals);
     }
   }
 }

@@ -5,18 +5,20 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.InvariantBroken;
 import dev.understudy.cluster.internal.PromiseText;
 import dev.understudy.zoo.games.Game;
+import dev.understudy.zoo.games.Harm;
 import dev.understudy.zoo.games.Match;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A game in progress. It goes on after a broken promise, to show what follows, but not after a node has thrown. */
 final class LiveRun {
   static final Duration LONGEST = Duration.ofSeconds(60);
 
-  /** Checks fall on multiples of this, so that the verdict does not depend on the page's frames. */
+  /** Checks fall on moves and on multiples of this, so that the verdict does not depend on the page's frames. */
   static final long CHECK_MILLIS = 10;
 
   private final Game game;
@@ -27,11 +29,12 @@ final class LiveRun {
   private final Player player;
   private final Camera camera;
   private final Map<Challenge, Challenge.Standing> challenges = new LinkedHashMap<>();
+  private final Map<Harm, Verdict> harms = new LinkedHashMap<>(); // the first of each kind
   private Link reached;
   private Duration goalMissedAt = Duration.ZERO;
   private Verdict verdict; // null until the goal is reached
   private String staleRead = "";
-  private boolean hasThrown;
+  private Verdict thrown; // null unless a node has thrown, which ends the run
   private boolean hasWipedDisk;
 
   LiveRun(Game game, Goal goal, Link.Setup setup) {
@@ -65,18 +68,29 @@ final class LiveRun {
     }
     for (Move move : link.moves().subList(reached.moves().size(), link.moves().size())) {
       runUntil(move.at());
-      if (!hasThrown) {
+      step(this::check); // the move may hide a harm, or do one that a paused page must show
+      if (thrown == null) {
         make(move);
       }
+      runUntil(move.at());
+      step(this::check);
     }
     runUntil(link.at());
     reached = link;
   }
 
   Scene scene() {
-    boolean isOver = hasThrown || cluster.now().equals(LONGEST);
+    boolean isOver = thrown != null || cluster.now().equals(LONGEST);
+    List<Verdict> all =
+        Stream.concat(harms.values().stream(), Stream.ofNullable(thrown)).toList();
     return camera.scene(
-        player.diary(), verdict, staleRead, isOver, this::whyNot, List.copyOf(challenges.values()));
+        player.diary(),
+        verdict,
+        isMission() ? all : List.of(),
+        staleRead,
+        isOver,
+        this::whyNot,
+        List.copyOf(challenges.values()));
   }
 
   /** Says nothing before the first move, after a win, and outside the game of a mission. */
@@ -84,15 +98,21 @@ final class LiveRun {
     return Mission.named(reached.setup().mission())
         .filter(mission -> mission.game().equals(game.name()))
         .filter(mission -> verdict == null && !reached.moves().isEmpty())
-        .map(mission ->
-            new WhyNot(cluster, match, spans, cluster.now().minus(goalMissedAt)).of(mission.name()))
+        .map(mission -> thrown != null
+            ? WhyNot.afterEnd(thrown)
+            : new WhyNot(cluster, match, spans, cluster.now().minus(goalMissedAt))
+                .of(mission.name()))
         .orElse("");
+  }
+
+  private boolean isMission() {
+    return !reached.setup().mission().isEmpty();
   }
 
   /** The run so far as a notebook cell, given the expression that creates its game. */
   String asJava(String gameSource) {
     String last = JavaCell.until(cluster.now());
-    if (hasThrown) {
+    if (thrown != null) {
       last = "try { " + last + " } catch (RuntimeException thrown) { System.out.println(thrown); }";
     }
     last += " // cluster.trace().hash() is now " + cluster.trace().hash();
@@ -127,10 +147,7 @@ final class LiveRun {
   }
 
   private void runUntil(Duration moment) {
-    if (hasThrown) {
-      return;
-    }
-    try {
+    step(() -> {
       cluster.runFor(Duration.ZERO); // nodes react to the last move, even if no time passes
       while (nextCheck().compareTo(moment) <= 0) {
         cluster.runFor(nextCheck().minus(cluster.now()));
@@ -139,10 +156,21 @@ final class LiveRun {
       if (cluster.now().compareTo(moment) < 0) {
         cluster.runFor(moment.minus(cluster.now()));
       }
-    } catch (RuntimeException thrown) {
-      hasThrown = true;
-      Verdict last = Verdict.of(thrown, cluster.now());
-      verdict = verdict == null || last.isError() ? last : verdict;
+    });
+  }
+
+  /** A promise that a node finds broken ends the run, but it is not the goal of a mission. */
+  private void step(Runnable step) {
+    if (thrown != null) {
+      return;
+    }
+    try {
+      step.run();
+    } catch (RuntimeException failure) {
+      thrown = Verdict.of(failure, cluster.now());
+      if (thrown.isError() || (verdict == null && !isMission())) {
+        verdict = thrown;
+      }
     }
   }
 
@@ -151,8 +179,18 @@ final class LiveRun {
   }
 
   private void check() {
+    if (isMission()) { // the goal of free play checks every promise itself
+      match
+          .harms()
+          .forEach((harm, broken) ->
+              harms.computeIfAbsent(harm, _ -> Verdict.of(broken, cluster.now())));
+    }
+    checkGoal();
     challenges.replaceAll((challenge, standing) ->
         challenge.judge(cluster, match, hasWipedDisk && !standing.isMet()));
+  }
+
+  private void checkGoal() {
     try {
       goal.promise().accept(cluster, match);
       goalMissedAt = cluster.now();

@@ -3,6 +3,7 @@ package dev.understudy.playground;
 import dev.understudy.launch.internal.PlainJson;
 import dev.understudy.zoo.Lessons;
 import dev.understudy.zoo.games.Game;
+import dev.understudy.zoo.games.Harm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 /**
  * A weakness to exploit. The missions are listed in {@code missions.json}, in the order of the course.
  *
+ * @param promise the one that the task is to break, as the page names it if another design keeps it
  * @param nodes the number of members
  * @param seed one with which the same node leads in the game and in its repair
  * @param forbidden the kinds of moves that would miss the point
@@ -27,6 +29,7 @@ record Mission(
     String name,
     String title,
     String task,
+    String promise,
     String game,
     int nodes,
     int seed,
@@ -43,16 +46,23 @@ record Mission(
     return ALL.stream().filter(mission -> mission.name.equals(name)).findFirst();
   }
 
-  /** What counts as harm in this game: the mission's own, or another design. */
+  /** What breaks the mission's promise in this game: its own, or another design. */
   Goal goal(String design) {
+    boolean isOwn = design.equals(game);
     return switch (name) {
+      case "unsynced-write", "lost-disk" ->
+        isOwn ? Goal.backWithoutWrite() : Goal.of(Harm.LOST_WRITE);
+      case "lost-write", "fast-clock" -> Goal.of(Harm.LOST_WRITE);
+      case "two-coordinators", "double-vote" -> Goal.of(Harm.TWO_LEADERS);
+      case "split-brain", "defeat-lease" -> Goal.of(Harm.OVERWRITE);
+      case "lost-item" -> Goal.lostItem();
       case "stale-backup" -> Goal.tenLost();
       case "stalled-writes" -> Goal.stalled();
       case "false-alarm" -> Goal.falseAlarm();
       case "stale-leader" -> Goal.staleLeader();
       case "stuck-failover" -> Goal.stuck();
-      case "wrong-parts" -> design.equals(game) ? Goal.lostAndOverwritten() : Goal.ANY;
-      default -> Goal.ANY;
+      case "wrong-parts" -> isOwn ? Goal.lostAndOverwritten() : Goal.ANY;
+      default -> throw new IllegalStateException("the mission " + name + " has no goal");
     };
   }
 

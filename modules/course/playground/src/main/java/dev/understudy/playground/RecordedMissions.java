@@ -26,7 +26,7 @@ public final class RecordedMissions {
   private static final Pattern POINTER = Pattern.compile("lab play ([a-z-]+)");
 
   /** How long a recording goes on after the win, so that the repair is seen to recover. */
-  private static final long AFTERMATH_MILLIS = 800;
+  static final long AFTERMATH_MILLIS = 1200;
 
   private RecordedMissions() {}
 

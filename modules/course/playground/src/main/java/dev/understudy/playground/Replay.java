@@ -30,11 +30,14 @@ record Replay(String name, Game.Label label, long seed, Consumer<Cluster> story)
     try {
       story.accept(cluster);
     } catch (Cut reached) {
-      return camera.scene(player.diary(), null, "", false, spans -> "", List.of());
+      return lastScene(camera, player, null, false);
     } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-      return camera.scene(
-          player.diary(), Verdict.of(thrown, cluster.now()), "", true, spans -> "", List.of());
+      return lastScene(camera, player, Verdict.of(thrown, cluster.now()), true);
     }
-    return camera.scene(player.diary(), null, "", true, spans -> "", List.of());
+    return lastScene(camera, player, null, true);
+  }
+
+  private static Scene lastScene(Camera camera, Player player, Verdict verdict, boolean isOver) {
+    return camera.scene(player.diary(), verdict, List.of(), "", isOver, spans -> "", List.of());
   }
 }

@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * @param next the time of the next event
  * @param termWord "term" or "epoch", as the nodes call it
  * @param writes null if no client keeps a ledger
- * @param verdict null as long as nothing has gone wrong
+ * @param verdict null until the goal is reached, or an exception ends the run
+ * @param harms each promise that the run of a mission has broken, whatever its goal; earliest first
  * @param staleRead the latest one of a design that may give them; "" if there was none
  * @param hash that of the trace so far
  * @param whyNot why the moves have not won the mission yet; "" if there is nothing to say
@@ -31,6 +32,7 @@ record Scene(
     String termWord,
     Writes writes,
     Verdict verdict,
+    List<Verdict> harms,
     String staleRead,
     boolean isOver,
     String hash,

@@ -8,6 +8,7 @@ import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.failover.Orchestrator;
 import dev.understudy.fencing.FencedStorage;
 import dev.understudy.replication.Operator;
+import dev.understudy.zoo.games.BasketGame.Shop;
 import dev.understudy.zoo.games.Match;
 import java.time.Duration;
 import java.util.Comparator;
@@ -37,6 +38,11 @@ final class WhyNot {
     cluster.view().nodes().forEach(view -> views.put(view.name(), view));
     members = cluster.members();
     leaders = cluster.leaders();
+  }
+
+  /** For a run that a node has ended, because it found another promise broken. */
+  static String afterEnd(Verdict last) {
+    return "another broken promise has ended the run: " + last.words() + ". Go back in time.";
   }
 
   String of(String mission) {
@@ -70,18 +76,19 @@ final class WhyNot {
   private String backup(String safe, int needed) {
     int lost = match.ledger().lost().size();
     if (views.get("athens").role().equals("restoring") && !isDown("athens")) {
-      return "nobody can read yet: athens is waiting for its backup from the vault.";
+      return "athens does not serve yet: it is waiting for its backup from the vault.";
     } else if (isDown("athens")) {
       boolean isWiped =
           new ClusterProbe(cluster).faults().containsValue(new Fault.DiskLost("athens"));
-      long gone = lacksOnDisk(isWiped ? "vault" : "athens");
+      long servedUntil =
+          (long) reigns().stream().mapToDouble(Scene.Span::to).max().orElse(0);
+      long gone = match.ledger().lostSince(Duration.ofMillis(servedUntil));
       return gone >= needed
-          ? "the log has lost %s, but nobody has read it back. Restart athens."
-              .formatted(writes(gone))
+          ? "you have lost %s, but athens is still down. Restart it.".formatted(writes(gone))
           : gone > 0
               ? "a restore will lose only %s, not ten.".formatted(writes(gone))
               : "every acknowledged write is "
-                  + (isWiped ? "in the vault." : "on the disk of athens.");
+                  + (isWiped ? "in the vault, or on its way." : "on the disk of athens.");
     } else if (lacks("athens") > 0) {
       return unread("athens");
     }
@@ -128,7 +135,7 @@ final class WhyNot {
         .filter(span -> !span.kind().equals("leads"))
         .max(Comparator.comparingDouble(Scene.Span::to))
         .orElse(new Scene.Span("", "", 0, 0, 0));
-    if (fault.to() - fault.from() > Goal.MAX_HICCUP_MILLIS) {
+    if (fault.to() - fault.from() > Goal.MAX_HICCUP.toMillis()) {
       return "a fault of more than 0.5 s is no hiccup. Heal all, let it settle, and be quicker.";
     } else if (Goal.isElectingAgain(cluster) || leaders.size() > 1) {
       return "an election has begun, but it is a false alarm only if your faults end within 0.5 s.";
@@ -180,6 +187,8 @@ final class WhyNot {
   private String stuckFailover() {
     if (!cluster.isRunning("orchestrator")) {
       return "the orchestrator is down, so it waits for nothing.";
+    } else if (isPaused("orchestrator")) {
+      return "the orchestrator is paused, so it waits for you, and not for its fence.";
     } else if (orchestrator().phase() == Orchestrator.Phase.FENCE) {
       return "the orchestrator has waited " + seconds(held)
           + " for the power switch. It takes 2 s.";
@@ -237,7 +246,11 @@ final class WhyNot {
   }
 
   private String lostItem() {
-    if (members.stream().anyMatch(node -> isDown(node) || isPaused(node))) {
+    boolean hasRemoved =
+        match.acts().stream().anyMatch(act -> act instanceof Shop shop && !shop.adds());
+    if (hasRemoved && !(match.note("athens") + match.note("byzantium")).contains("tea")) {
+      return "you have removed milk, so its loss does not count. Lose the tea, or start over.";
+    } else if (members.stream().anyMatch(node -> isDown(node) || isPaused(node))) {
       return "a replica is not working, so the baskets cannot be merged.";
     }
     return match.note("athens").equals(match.note("byzantium"))

@@ -12,6 +12,7 @@ const SLOWDOWNS = [200, 20, 5, 2, 1];
 const DESIGN_SLOWDOWN = 5; // a design may wait a whole lease for its first leader
 const LOOK_FOR_SAVES = 500; // milliseconds
 const BETWEEN_SEEN = 100; // milliseconds of the run
+const NO_ANSWER = 'The server does not answer. Start it again with ./lab play.';
 
 /** What the parts of the page share. `furthest` is the latest scene of this future, for the timeline. `hints` counts by mission. */
 const page = { menu: null, run: null, scene: null, furthest: null, wins, hints: {}, isPlaying: false, slowdown: isRecorded ? 5 : 20, move, visit };
@@ -19,7 +20,7 @@ let answered; // the link for which the server was asked last
 let isFetching = false;
 let trouble = '';
 let seen = []; // earlier scenes of this future, to show while the server replays a long run
-let unrecorded = []; // the links before the moves that the browser's history lacks
+let unrecorded = []; // the entries before the moves that the browser's history lacks
 let drawn = []; // what the picture was made of
 
 const isCloser = (one, other) => Math.abs(one.at - page.run.now) < Math.abs(other.at - page.run.now);
@@ -37,9 +38,9 @@ function rememberWin(name) {
 // The server
 
 async function ask(path, link) {
-  const response = await fetch(path, link && { method: 'POST', body: link })
-    .catch(() => { throw new Error('The server does not answer. Start it again with ./lab play.'); });
-  const answer = await response.json();
+  const noAnswer = () => { throw new Error(NO_ANSWER); };
+  const response = await fetch(path, link && { method: 'POST', body: link }).catch(noAnswer);
+  const answer = await response.json().catch(noAnswer); // a proxy answers with a page of its own
   if (!response.ok) throw new Error(answer.refused);
   return answer;
 }
@@ -60,7 +61,12 @@ async function fetchScene() {
       const { verdict } = await ask('scene', run.originalLink);
       if (moves === run.moves) run.harmsOriginal = verdict?.isError === false;
     }
-    if (run === page.run && moves === run.moves) onScene(scene, now);
+    const isCurrent = () => run === page.run && moves === run.moves;
+    if (isCurrent()) onScene(scene, now);
+    if (isCurrent() && run.reached > page.furthest.at) { // the future from before a Back or a reload
+      const furthest = await ask('scene', run.link({ at: run.reached }));
+      if (isCurrent()) [page.furthest, run.reached] = [furthest, furthest.at];
+    }
   } catch (failure) {
     if (run === page.run) complain(failure);
   }
@@ -72,8 +78,13 @@ async function fetchScene() {
 function onScene(scene, askedAt) {
   const { run } = page;
   const outcome = run.outcome(scene);
-  if (scene.isOver || (page.scene && outcome !== 'open' && outcome !== run.outcome(page.scene))) page.isPlaying = false;
+  const isDecided = scene.isOver || (page.scene && outcome !== 'open' && outcome !== run.outcome(page.scene));
   if (run.now === askedAt) run.goTo(scene.at);
+  run.reached = Math.max(run.reached, scene.at);
+  if (isDecided && page.isPlaying) {
+    page.isPlaying = false;
+    remember();
+  }
   if (outcome === 'won' && String(run.moves) !== run.mission.solution) rememberWin(run.mission.name);
   scene.challenges.filter(({ isMet }) => isMet).forEach(({ name }) => rememberWin(name));
   if (!page.furthest || scene.at >= page.furthest.at) page.furthest = scene;
@@ -87,6 +98,7 @@ async function fetchMenu() {
   const notice = setTimeout(() => show('busy', page.menu ? 'Compiling and running your code …' : ''), LOOK_FOR_SAVES);
   try {
     const menu = await (isRecorded ? recordedMenu() : ask('menu'));
+    if (trouble === NO_ANSWER) [trouble, answered] = ['', null];
     if (menu.edition !== page.menu?.edition) {
       const reopens = page.run?.game.isReplay || (!page.run?.game.isDesign && menu.opening !== page.menu?.opening);
       page.menu = menu;
@@ -98,19 +110,27 @@ async function fetchMenu() {
   }
   clearTimeout(notice);
   show('busy', '');
-  if (page.menu?.edition !== '') setTimeout(fetchMenu, LOOK_FOR_SAVES);
+}
+
+/** Asks for the menu as long as a save can change it, and while the server is away. */
+async function watchServer() {
+  if (page.menu?.edition !== '' || trouble === NO_ANSWER) await fetchMenu();
+  setTimeout(watchServer, LOOK_FOR_SAVES);
 }
 
 // Links and moves
 
+/** An entry of the browser's history. Its state has what a link does not say. */
+const entryOf = run => [{ reached: run.reached }, '', `#${run.link()}`];
+
 /** Brings the browser's history up to date. This keeps the browser busy, so a move is drawn first. */
 function remember() {
   if (isRecorded) return; // the history belongs to the page around it
-  for (const link of unrecorded.splice(0)) {
-    history.replaceState(null, '', `#${link}`);
-    history.pushState(null, '', `#${link}`);
+  for (const entry of unrecorded.splice(0)) {
+    history.replaceState(...entry);
+    history.pushState(...entry);
   }
-  if (page.run) history.replaceState(null, '', `#${page.run.link()}`);
+  if (page.run) history.replaceState(...entryOf(page.run));
 }
 
 /** A link with a time opens paused at that time, and so does a recording in a lesson. With reduced motion, only a click starts a run. */
@@ -120,10 +140,13 @@ function openLink(keepsPlaying, link = location.hash.slice(1), isClicked = false
   [page.run, page.scene, page.furthest, answered, trouble, seen, unrecorded] = [null, null, null, null, '', [], []];
   if (page.menu.problem && !page.menu.opening && !location.hash) return;
   try {
-    page.run = new Run(page.menu, link);
+    page.run = new Run(page.menu, link, history.state?.reached);
     if (page.run.game.isDesign && !wasDesign) page.slowdown = DESIGN_SLOWDOWN;
     page.isPlaying = keepsPlaying || (page.run.now === 0 && !(isRecorded && isFramed) && (isClicked || !prefersStill()));
-    if (isRecorded) page.furthest = recordedScene(page.run, Infinity);
+    if (isRecorded) {
+      page.furthest = recordedScene(page.run, Infinity);
+      page.run.reached = page.furthest.at;
+    }
   } catch (wrong) {
     complain(wrong);
   }
@@ -138,7 +161,7 @@ function visit(link, slowdown = page.slowdown) {
 
 /** Each move is a page in the browser's history, so Back undoes it and restores the old future. */
 function move(...parts) {
-  unrecorded.push(page.run.link());
+  unrecorded.push(entryOf(page.run));
   page.run.add(...parts);
   page.furthest = null;
   seen = seen.filter(({ at }) => at < page.run.now);
@@ -152,6 +175,11 @@ function stopAt(moment) {
   page.isPlaying = false;
   page.run.goTo(moment);
   page.scene = seen.reduce((best, scene) => isCloser(scene, best) ? scene : best, page.scene);
+}
+
+function stepTo(moment) {
+  stopAt(moment);
+  remember();
 }
 
 function playOrPause() {
@@ -174,7 +202,7 @@ function onFrame(time, before) {
     run.goTo(run.now + Math.min(time - before, 200) / page.slowdown);
   }
   if (run) fetchScene();
-  const parts = [run, scene, page.menu, page.hints, page.isPlaying, page.slowdown, trouble, innerWidth, innerHeight];
+  const parts = [run, scene, page.furthest, page.menu, page.hints, page.isPlaying, page.slowdown, trouble, innerWidth, innerHeight];
   if (parts.some((part, index) => part !== drawn[index])) drawPage(page);
   drawn = parts;
 }
@@ -197,8 +225,8 @@ function drawOtherDesign({ mission, isRepair }) {
   inTwin(() => [drawRing, drawPanels].forEach(draw => draw(other)));
 }
 
-function drawControls({ run, scene, furthest, isPlaying, slowdown }) {
-  const isPast = Math.max(furthest?.at ?? 0, run.lastMoveAt) > run.now;
+function drawControls({ run, scene, isPlaying, slowdown }) {
+  const isPast = run.end > run.now;
   show('clock', seconds(scene.at, 3));
   show('play', isPlaying ? 'Pause' : 'Play');
   show('help', scene.isOver ? 'The run has ended. Drag back in time.'
@@ -216,12 +244,12 @@ const KEYS = {
   PageUp: () => stopAt(page.run.now - 250),
   PageDown: () => stopAt(page.run.now + 250),
   Home: () => stopAt(0),
-  End: () => stopAt((page.furthest ?? page.scene).at),
+  End: () => stopAt(page.run.end),
 };
 const BUTTONS = {
   play: playOrPause,
-  back: KEYS.ArrowLeft,
-  step: KEYS.ArrowRight,
+  back: () => stepTo(page.scene.previous),
+  step: () => stepTo(page.scene.next),
   share: () => dialogs.copy('A link to this moment', `${location.origin}${location.pathname}#${page.run.link()}`),
   export: () => ask('java', page.run.link()).then(cell => dialogs.copy('This run as a notebook cell', cell), complain),
 };
@@ -240,5 +268,7 @@ addEventListener('keydown', event => {
   event.preventDefault();
   KEYS[event.key]();
 });
-fetchMenu();
+// Not for each repeat of a key that is held: a browser limits how often a page may change its address.
+addEventListener('keyup', ({ key }) => KEYS[key] && remember());
+watchServer();
 onFrame(0, 0);

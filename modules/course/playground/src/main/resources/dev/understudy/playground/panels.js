@@ -60,16 +60,27 @@ export function remark({ whyNot, staleRead, verdict }) {
 }
 
 /** Why another design has not passed yet. */
-function trialRemark({ harmsOriginal, trialEnd }) {
-  return harmsOriginal ? `Not yet: this design must withstand your moves until ${seconds(trialEnd)}.`
-    : `This run proves nothing: the flawed design also withstands your moves until ${seconds(trialEnd)}.`;
+function trialRemark(run, scene) {
+  const end = seconds(run.trialEnd);
+  if (!run.harmsOriginal) return `This run proves nothing: the flawed design also withstands your moves until ${end}.`;
+  return run.isTrialOver(scene) ? 'Not yet: alice has stopped, so nothing shows that this design serves her. Let her write.'
+    : `Not yet: this design must withstand your moves until ${end}.`;
+}
+
+const inWords = ({ words }) => words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.').replace(/:\.$/m, ':');
+
+/** The promise that a trial has kept, and those that it has broken. */
+function balance({ promise }, harms) {
+  const advice = harms.every(harm => harm.isOutage) && 'To see whether it recovers, press “Heal all” and play on.';
+  return [`Kept so far: ${promise}.`, ...harms.map(inWords), advice].filter(Boolean).join('\n');
 }
 
 function drawMission(page) {
   const { run, scene, menu } = page;
   const { mission, game: { label, isReplay } } = run;
   const outcome = run.outcome(scene);
-  const when = seconds(scene.verdict?.at);
+  const harms = outcome === 'flawed' ? run.harms(scene) : [];
+  const when = seconds((scene.verdict ?? harms[0])?.at);
   const given = mission && !run.isTrial && outcome === 'open' && page.hints[mission.name];
   const tried = run.isRepair ? 'the repair' : 'this design';
   const kind = isRecorded ? run.isRepair ? 'The same moves in the repaired design' : 'A recorded run'
@@ -80,15 +91,16 @@ function drawMission(page) {
     open: kind, won: `✓ Mission accomplished${scene.verdict ? ` at ${when}` : ''}`, harmed: `✓ The design is broken at ${when}`,
     held: isReplay ? '✓ All promises held' : `✓ ${run.isRepair ? 'The repair' : 'This design'} holds`,
     broken: `✗ ${run.isTrial ? `Your moves beat ${tried}${run.harmsOriginal ? ' too' : ''}` : 'A promise is broken'} at ${when}`,
+    flawed: `✗ Another promise breaks at ${when}`,
     error: `✗ An exception ends the run at ${when}`,
   }[outcome]);
   show('title', mission && !run.isTrial ? mission.title : `${label.concept}: ${label.design}`);
-  const found = scene.verdict?.words.replace(/^(?:[A-Z]+\d+ )?(.*?) — but (.*?)\.?$/m, 'Promised: $1.\nBut $2.').replace(/:\.$/m, ':');
+  const found = outcome === 'flawed' ? balance(mission, harms) : scene.verdict && inWords(scene.verdict);
   const task = run.isRepair ? mission.moral : isRecorded ? 'Watch what the faults on the timeline do to this design.'
     : mission && !run.isTrial ? mission.task : label.about;
   show('verdict', isReplay && found ? `${task}\n${found}` : found ?? task);
   show('challenges', scene.challenges, () => scene.challenges.map(each => challenge(each, page.wins())));
-  show('why', !isRecorded && (run.isTrial && outcome === 'open' ? trialRemark(run) : remark(scene)));
+  show('why', !isRecorded && (run.isTrial && outcome === 'open' ? trialRemark(run, scene) : remark(scene)));
   show('hint', [mission, given], () => given > 0 && hintText(mission, given));
   show('legend', guide(scene));
   show('offers', [mission, label, outcome, given], () => mission && !isRecorded ? missionButtons(page, outcome) : []);

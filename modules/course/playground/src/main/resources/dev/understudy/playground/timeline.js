@@ -6,7 +6,7 @@ import { hasWrites } from './panels.js';
 function scale({ run, furthest }) {
   const box = byId('timeline').getBoundingClientRect();
   const least = run.game.isReplay ? 20 : 2000;
-  const span = least * 2 ** Math.max(0, Math.ceil(Math.log2(Math.max(furthest.at, run.lastMoveAt) / least)));
+  const span = least * 2 ** Math.max(0, Math.ceil(Math.log2(Math.max(furthest.at, run.end) / least)));
   const [left, width] = [5.5 * rem(), box.width - 7 * rem()];
   return { span, width, start: box.left + left, height: box.height - 1.2 * rem(), x: at => left + width * at / span };
 }
@@ -14,7 +14,7 @@ function scale({ run, furthest }) {
 /** The moment under the pointer. */
 export function momentAt(page, event) {
   const { span, width, start } = scale(page);
-  return Math.min(Math.round((event.clientX - start) / width * span), Math.max(page.furthest.at, page.run.lastMoveAt));
+  return Math.min(Math.round((event.clientX - start) / width * span), page.run.end);
 }
 
 /** A fault that leaves the node running is a line below its lane. */

@@ -52,6 +52,11 @@ final class ClientHistory {
             it -> it.to() - it.from() > SLOW_MILLIS && it.from() <= moment && moment < it.to());
   }
 
+  /** True if a client has waited at the end for more than 0.2 s, or none was ever served. */
+  boolean hasEndlessOutage(double end) {
+    return (!calls.isEmpty() && acknowledged.isEmpty()) || isOutageAt(end - 0.0001);
+  }
+
   private void onAnswer(Object command, Outcome.Ok<?> answer) {
     List<String> found = List.of(Objects.toString(answer.value(), "").split(" "));
     acknowledged.stream().filter(write -> !found.contains(write)).forEach(missed::add);

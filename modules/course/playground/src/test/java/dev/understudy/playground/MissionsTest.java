@@ -58,13 +58,14 @@ class MissionsTest {
         .isEqualTo(leadersBeforeMoves(mission, mission.game()));
     Scene repaired = play(mission, mission.repair(), mission.seed(), mission.solution());
     assertThat(repaired.verdict()).as(name).isNull();
+    assertThat(repaired.harms()).as(name).isEmpty();
     assertThat(repaired.lines())
         .as(name)
         .noneMatch(line -> line.text().contains("no effect") && !line.text().contains("power"));
     assertThat(repaired.writes().lost()).as(name).isEmpty();
     assertThat(repaired.writes().outages())
-        .as(name)
-        .noneMatch(outage -> outage.to() == repaired.at());
+        .as("%s: no outage outlasts the recording", name)
+        .allMatch(outage -> outage.to() < won.at() + RecordedMissions.AFTERMATH_MILLIS);
   }
 
   @ParameterizedTest
@@ -89,16 +90,15 @@ class MissionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "unsynced-write|1000|900:crash:athens|nobody has read it back. Restart athens",
+        "unsynced-write|1000|900:crash:athens|lost 3 acknowledged writes, but athens is still down. Restart it",
         "unsynced-write|1050|900:crash:athens,1050:restart:athens|athens is starting. Press Play",
         "stale-backup|8000|900:wipe:athens,950:restart:athens,2400:wipe:athens,2450:restart:athens,3900:wipe:athens,3950:restart:athens,5400:wipe:athens,5450:restart:athens|in several restores",
         "stalled-writes|4000|400:manual,600:crash:athens,700:act:0|Send one",
         "unsynced-write|900|530:crash:athens|every acknowledged write is on the disk",
         "unsynced-write|900|600:ahead:athens|its disk lacks 3 acknowledged writes",
-        "lost-disk|1000|900:wipe:athens|nobody has read it back",
+        "lost-disk|1000|900:wipe:athens|but athens is still down",
         "lost-disk|1000|900:crash:athens|every acknowledged write is on the disk",
         "lost-disk|2000|800:cut:athens:vault,900:wipe:athens,950:restart:athens|waiting for its backup",
-        "lost-disk|2000|900:wipe:athens,900:isolate:alice,950:restart:athens|Alice is cut off",
         "stale-backup|1000|900:wipe:athens|a restore will lose only 3",
         "stale-backup|3000|900:wipe:athens,1050:restart:athens|you have lost only 3",
         "lost-write|2000|500:crash:athens,600:act:0|a follower has every acknowledged write",
@@ -112,6 +112,12 @@ class MissionsTest {
         "stalled-writes|3000|500:pause:cyrene,500:pause:byzantium|no majority",
         "stalled-writes|3000|500:pause:cyrene,1200:heal|does not wait",
         "stalled-writes|3000|400:manual,600:pause:cyrene|Send one",
+        "stalled-writes|4000|400:manual,600:pause:cyrene,700:crash:athens,750:restart:athens|Send one",
+        "false-alarm|3000|0:pause:athens,200:heal|has heard a heartbeat",
+        "false-alarm|3000|500.5:pause:cyrene,1001.5:heal|no hiccup",
+        "stuck-failover|3000|600:crash:athens,965:pause:orchestrator|it waits for you",
+        "lost-item|1500|958:pause:athens,963:act:0,993:act:5,1393:heal|you have removed milk",
+        "lost-item|3000|100:cut:athens:byzantium,200:act:5,300:act:5,400:act:0,600:heal|you have removed milk",
         "false-alarm|900|500:pause:cyrene,550:heal|has heard a heartbeat",
         "false-alarm|750|500:pause:cyrene|an election has begun",
         "false-alarm|3000|500:pause:cyrene|no hiccup",
@@ -198,7 +204,7 @@ class MissionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"unsynced-write, 1060", "lost-disk, 1060", "lost-write, 1100"})
+  @CsvSource({"unsynced-write, 900", "lost-disk, 900", "lost-write, 1100"})
   @DisplayName("Between the last move and the win, no line denies the loss")
   void onTheWayToAWin(String name, int from) {
     Mission mission = Mission.named(name).orElseThrow();

@@ -302,6 +302,48 @@ class PlaygroundBrowserTest {
     browser.evaluate("fetch = quick; dispatchEvent(new Event('online'))");
   }
 
+  @Test
+  @DisplayName("A reload keeps a moment that a key has reached, and Back restores the old future")
+  void history() throws Exception {
+    open("game=bully&at=500.25");
+    browser.press("PageDown");
+    browser.press("PageDown");
+    see("clock", "1.000");
+    browser.press("PageUp");
+    assertThat(browser.evaluate("location.hash")).asString().contains("at=750.25");
+    browser.reload();
+    see("clock", "0.750");
+    click("ephesus", "crash");
+    see("actors", "crashed");
+    browser.evaluate("history.back()");
+    browser.until("!actors.textContent.includes('crashed') && timeline.ariaValueMax === '1000.25'");
+    browser.press("End");
+    see("clock", "1.000");
+  }
+
+  @Test
+  @DisplayName(
+      "When the server is back, the page says so no more, and shows the moment it asked for")
+  void serverReturns() throws Exception {
+    try {
+      int port;
+      try (var first = new PlaygroundServer(Guest.none(), 0, Table.PATIENCE, Optional.empty())) {
+        port = first.address().getPort();
+        browser.open(URI.create(first.address() + "#game=bully&at=500"));
+        see("clock", "0.500");
+      }
+      browser.press("PageDown");
+      see("trouble", "does not answer");
+      try (var _ = new PlaygroundServer(Guest.none(), port, Table.PATIENCE, Optional.empty())) {
+        see("clock", "0.750");
+        assertThat(browser.evaluate("trouble.textContent")).isEqualTo("");
+      }
+    } finally {
+      browser.open(server.address());
+      see("title", "Mine");
+    }
+  }
+
   static boolean measures() {
     return Boolean.getBoolean("understudy.measure") || Boolean.getBoolean("understudy.exhaustive");
   }

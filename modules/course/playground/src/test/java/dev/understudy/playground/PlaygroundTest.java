@@ -211,6 +211,70 @@ class PlaygroundTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"replication-quorum", "raft", "failover-epoch", "quorum-raft-epoch"})
+  @DisplayName("With a leader, a write is lost at the moment at which its last disk is wiped")
+  void lastDisk(String game) {
+    String link = "game=" + game + "&nodes=3&at=1700.25&moves=1400:manual,"
+        + "1700.25:crash:cyrene,1700.25:wipe:athens,1700.25:wipe:byzantium";
+    assertThat(table.scene(link).writes().lost()).isEmpty();
+    Scene scene = table.scene(link + ",1700.25:wipe:cyrene");
+    assertThat(scene.writes().lost())
+        .isNotEmpty()
+        .containsExactlyElementsOf(scene.writes().acknowledged().keySet());
+    assertThat(scene.verdict().at()).isEqualTo(1700.25);
+  }
+
+  @Test
+  @DisplayName("A write whose only copy waits at a paused vault is lost only with that message")
+  void backupInFlight() {
+    String link = "game=backup&at=700&moves=400:manual,450:pause:vault,600:wipe:athens";
+    assertThat(table.scene(link).writes().lost()).isEmpty();
+    assertThat(table.scene(link + ",650:resume:vault").writes().lost()).isEmpty();
+    assertThat(table.scene(link + ",700:crash:vault").writes().lost()).containsExactly(1, 2, 3, 4);
+  }
+
+  @Tag("thorough")
+  @Test
+  @DisplayName(
+      "A learner's nodes have lost their writes when no memory and no saved record is left")
+  void lastDiskOfLearner(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("Mine.java"), """
+        import dev.understudy.cluster.*;
+        public class Mine extends Node {
+          record Text(String all) {}
+          String all;
+          protected void onStart() { all = load(Text.class).map(Text::all).orElse(""); }
+          protected Handlers handlers() {
+            return Handlers.of().on(ClientMessage.Request.class, (client, request) -> {
+              reply(new ClientMessage.Done(request.sequence(), all));
+              if (request.command() instanceof dev.understudy.storage.Command.Append it) {
+                save(new Text(all += it.suffix()));
+              }
+            });
+          }
+        }
+        """);
+    String link = "game=yours&nodes=3&at=700&moves=400:manual,"
+        + "700:crash:athens,700:crash:byzantium,700:crash:cyrene";
+    try (Table own = new Table(Guest.node(file), Table.PATIENCE)) {
+      assertThat(own.scene(link).writes().lost()).isEmpty();
+      assertThat(own.scene(link + ",700:wipe:athens").writes().lost()).containsExactly(1, 2, 3, 4);
+    }
+  }
+
+  @Test
+  @DisplayName("The sum of two times is read as the moment that it stands for")
+  void sumsOfTimes() {
+    RandomStream random = new RandomStream(1, "times");
+    for (int i = 0; i < 1000; i++) {
+      int micros = random.nextInt(56_000_000);
+      assertThat(Millis.parse(Double.toString(micros / 1e3 + 4000)))
+          .as("%s µs", micros)
+          .hasNanos(micros * 1000L + 4_000_000_000L);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {

@@ -6,6 +6,7 @@ import dev.understudy.activeactive.ConflictStrategy;
 import dev.understudy.blueprint.Blueprint;
 import dev.understudy.editor.Chromium;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,6 +113,94 @@ class VerdictsBrowserTest {
   }
 
   @Test
+  @DisplayName("Moves at any fraction of a millisecond can be replayed against the repair")
+  void fractions() throws Exception {
+    open("mission=unsynced-write&at=830.06");
+    click("athens", "crash");
+    see("counters", "2lost");
+    click("athens", "restart", "real time");
+    browser.click("#play");
+    see("standing", "Mission accomplished");
+    click("same moves, repaired design");
+    browser.until("trouble.textContent || title.textContent.includes('save, then answer')");
+    assertThat(text("trouble")).isEmpty();
+    for (int quarter = 0; quarter < 20; quarter++) {
+      browser.press("PageDown");
+    }
+    see("standing", "The repair holds");
+  }
+
+  @Test
+  @DisplayName("A mission is not won while a clause of its card is false")
+  void clauses() throws Exception {
+    open("mission=stuck-failover&at=3000&moves=600:crash:athens,965:pause:orchestrator");
+    assertThat(text("standing") + text("why")).contains("Mission 10 of", "is paused");
+    open("mission=lost-item&at=1500&moves=958:pause:athens,963:act:0,993:act:5,1393:heal");
+    assertThat(text("standing") + text("counters")).contains("Mission 14 of", "0lost");
+    String sync = "mission=wrong-parts&game=sync-bully-epoch&at=6800"
+        + "&moves=1000:partition:cyrene:athens_byzantium,";
+    open(sync + "2750:crash:cyrene");
+    assertFlawed("neither the log nor the storage", "alice is still waiting");
+    open(sync.replace("sync", "quorum") + "2600:heal,2750:manual");
+    assertThat(text("why")).contains("alice has stopped");
+  }
+
+  @Test
+  @DisplayName("A design that keeps the mission's promise and breaks another is not green")
+  void otherHarm() throws Exception {
+    open("mission=stale-backup&game=backup-archive&at=6400"
+        + "&moves=1000:wipe:vault,2200:wipe:athens,2350:heal");
+    assertFlawed("no restore loses ten writes", "8 writes are gone");
+    open("mission=stalled-writes&game=replication&at=6600&moves=500:pause:cyrene,"
+        + "2000:partition:athens:byzantium_cyrene,2400:crash:athens,2400:resume:cyrene,2500:act:0");
+    assertFlawed("knows of a majority", "3 writes are gone");
+    open("mission=stuck-failover&game=failover&at=6000"
+        + "&moves=400:crash:power,600:pause:athens,2000:resume:athens");
+    assertFlawed("waits 2 s for its fence", "overwrote a checkpoint");
+  }
+
+  @Test
+  @DisplayName(
+      "After random moves a design is green only if its disks and its history show no harm")
+  void randomTrials() throws Exception {
+    for (int seed = 1; seed <= Integer.getInteger("understudy.chaos.seeds", 1); seed++) {
+      for (Mission mission : Mission.ALL) {
+        try (RandomPlayer player = MissionsChaosTest.trial(mission, 100 + seed)) {
+          open(player.link());
+          Oracle run = new Oracle(player);
+          boolean hasHarm =
+              !run.lost.isEmpty() || run.isOverwritten() || run.history.hasEndlessOutage(run.now);
+          String outcome = (String) browser.evaluate("mission.className");
+          assertThat(text("trouble")).as(player.link()).isEmpty();
+          if (hasHarm) {
+            assertThat(outcome).as(player.link()).isIn("broken", "flawed");
+          } else if (!run.history.acknowledged.isEmpty()) {
+            assertThat(outcome).as(player.link()).isNotEqualTo("flawed");
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("With a leader, the writes of three wiped disks are lost on a paused page")
+  void wipedDisks() throws Exception {
+    open("game=quorum-raft-epoch&at=1700.25&moves=1400:manual");
+    for (String member : List.of("athens", "byzantium", "cyrene")) {
+      assertThat(text("counters")).contains("acknowledged0lost");
+      click(member, "wipe the disk");
+      see("lines", "wipe the disk of " + member);
+    }
+    assertThat(text("counters")).containsPattern("^(\\d+)acknowledged\\1lost");
+    assertThat(text("standing")).contains("A promise is broken at 1.70 s");
+  }
+
+  private static void assertFlawed(String kept, String broken) throws Exception {
+    assertThat(browser.evaluate("mission.className")).isEqualTo("flawed");
+    assertThat(text("verdict")).containsSubsequence("Kept so far", kept, "But", broken);
+  }
+
+  @Test
   @DisplayName("A phone shows a start, the moves ahead, and the win next to Play")
   void phone() throws Exception {
     browser.show(390, 700, "light");
@@ -119,7 +208,10 @@ class VerdictsBrowserTest {
       open("mission=unsynced-write&at=1050&moves=900:crash:athens,1050:restart:athens,1900:heal");
       assertThat(text("why")).contains("athens is starting. Press Play");
       assertThat(browser.evaluate("moves.children.length")).isEqualTo(3);
-      browser.evaluate("play.scrollIntoView({ block: 'center' })");
+      assertThat(browser.evaluate("play.getBoundingClientRect().bottom <= innerHeight"))
+          .as("Play and Pause are on the first screen")
+          .isEqualTo(true);
+      browser.evaluate("speeds.scrollIntoView({ block: 'center' })");
       click("real time");
       browser.click("#play");
       see("standing", "Mission accomplished");

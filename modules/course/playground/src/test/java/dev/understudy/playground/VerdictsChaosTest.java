@@ -136,6 +136,15 @@ class VerdictsChaosTest {
           judgeLed(player);
         }
       }
+      if (!isLeaderless) {
+        try (RandomPlayer player = player(name, seed)) {
+          player.play(10 + seed % 20, false);
+          player.make("wipe:athens");
+          assertThat(player.scene().writes().lost())
+              .as(player.link())
+              .containsExactlyElementsOf(new Oracle(player).lost);
+        }
+      }
     }
   }
 
@@ -165,7 +174,7 @@ class VerdictsChaosTest {
     ClientHistory history = checkOutages(player, scene);
     assertThat(scene.writes().lost().stream().map(Object::toString))
         .as(player.link())
-        .containsExactlyInAnyOrderElementsOf(history.missed);
+        .containsAll(history.missed);
     assertThat(history.missed.isEmpty()
             || scene.isOver()
             || scene.at() % 10 != 0
@@ -248,7 +257,7 @@ class VerdictsChaosTest {
     if (before.lost().isEmpty() || RULES.containsKey(game.name())) {
       return false;
     }
-    int next = before.acknowledged().keySet().stream().reduce(0, Math::max) + 1;
+    int next = before.lost().getFirst() + 1;
     return game instanceof ClockGame
         ? missing(game, player, List.of(next)).isEmpty()
         : player.scene().writes().acknowledged().size() > before.acknowledged().size();

@@ -1,5 +1,6 @@
 package dev.understudy.zoo.games;
 
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import java.util.List;
 
@@ -41,5 +42,6 @@ public record BackupGame(String name, String design, Durability durability) impl
     cluster.attach(Vault::new, Vault.NAME);
     cluster.start(() -> new BackedUpServer(durability), nodes.get(0));
     Writer.join(cluster, match);
+    Logs.watch(cluster, match, List.of(nodes.get(0), Vault.NAME), Request.class);
   }
 }

@@ -96,7 +96,7 @@ public record BasketGame<S extends Record & Crdt<S>>(
     nodes.forEach(node ->
         match.describe(node, () -> items.apply(replicas.get(node).state()).toString()));
     match.onAct(act -> shop((Shop) act, replicas.get(((Shop) act).node()), wanted, ledger));
-    match.promise(() -> {
+    match.promise(Harm.LOST_WRITE, () -> {
       nodes.stream()
           .filter(node -> ledger.waits().hasGivenUp(node) && cluster.isRunning(node))
           .forEach(ledger.waits()::end); // a shopper stands at the replica, and sees it start
@@ -104,15 +104,19 @@ public record BasketGame<S extends Record & Crdt<S>>(
     });
   }
 
-  /** A change counts from the moment that the replica makes it, even if it is never acknowledged. */
+  /**
+   * A removal counts from the moment that the replica makes it, even if it is never acknowledged. It
+   * may take each addition that was asked for by then, also one that still waits at a paused replica.
+   */
   private void shop(Shop shop, CrdtNode<S> replica, Map<Integer, String> wanted, Ledger ledger) {
     int write = ledger.begin();
     ledger.waits().onRequest(shop.node());
+    if (shop.adds()) {
+      wanted.put(write, shop.item());
+    }
     replica
         .update((basket, name) -> {
-          if (shop.adds()) {
-            wanted.put(write, shop.item());
-          } else {
+          if (!shop.adds()) {
             wanted.values().removeIf(shop.item()::equals);
           }
           return change.of(basket, name, shop);

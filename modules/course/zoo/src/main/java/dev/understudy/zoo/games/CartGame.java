@@ -33,7 +33,8 @@ record CartGame(String name, Label label, Blueprint blueprint) implements Game {
     blueprint.start(cluster, nodes.toArray(String[]::new));
     Shoppers shoppers = new Shoppers(cluster, match.ledger(), blueprint);
     nodes.forEach(member -> match.describe(member, () -> shoppers.describe(member)));
-    match.promise(shoppers::check);
+    match.promise(Harm.LOST_WRITE, shoppers::checkToys);
+    match.promise(Harm.STALE_READ, shoppers::checkReads);
     match.onAct(act -> {
       Visit visit = (Visit) act;
       if (visit.adds()) {

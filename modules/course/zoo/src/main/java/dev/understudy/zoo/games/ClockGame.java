@@ -54,7 +54,8 @@ public record ClockGame(String name, boolean isHybrid) implements Game {
         strategy,
         ClockGame::writesIn);
     Ledger ledger = match.ledger();
-    match.promise(() -> key.lost(ledger.acknowledged().keySet()).forEach(ledger::lose));
+    match.promise(
+        Harm.LOST_WRITE, () -> key.lost(ledger.acknowledged().keySet()).forEach(ledger::lose));
     match.onWake(cluster.join(Writer.CLIENT, new Traveller(match))::wake);
     nodes.forEach(node ->
         match.describe(node, () -> value(cluster.state(node, ActiveActiveNode.State.class))));

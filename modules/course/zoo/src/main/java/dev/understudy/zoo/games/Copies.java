@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Every place in which a cluster without a leader can still have a write: its running members, the
- * disks of the others, and the messages between them. It only reads.
+ * Every place in which a cluster can still have a write: its running nodes, the disks of the others,
+ * and the messages between them. It only reads.
  *
  * @param <S> the state of a member
  */
@@ -32,13 +32,16 @@ final class Copies<S extends Record> {
     EngineAccess.of(cluster).listen(this::onEvent);
   }
 
-  /** The state of each member. One that is down has the state with which it would start. */
+  /** The state of each member. */
   List<S> states() {
-    return cluster.members().stream()
-        .map(member -> cluster.isRunning(member)
-            ? cluster.state(member, type)
-            : disks.computeIfAbsent(member, this::readDisk))
-        .toList();
+    return cluster.members().stream().map(this::stateOf).toList();
+  }
+
+  /** A node that is down has the state with which it would start. */
+  S stateOf(String node) {
+    return cluster.isRunning(node)
+        ? cluster.state(node, type)
+        : disks.computeIfAbsent(node, this::readDisk);
   }
 
   /** The messages of this type that are in flight, or that wait at a paused member. */

@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** What the clients of a game know: which writes were acknowledged, which are lost, and how long they waited. */
@@ -17,7 +15,7 @@ public final class Ledger {
 
   private final Supplier<Duration> now;
   private final SortedMap<Integer, Duration> acknowledged = new TreeMap<>();
-  private final SortedSet<Integer> lost = new TreeSet<>();
+  private final SortedMap<Integer, Duration> lost = new TreeMap<>();
   private final Waits waits;
   private int writes;
 
@@ -33,7 +31,12 @@ public final class Ledger {
 
   /** The numbers of the acknowledged writes that are lost. */
   public List<Integer> lost() {
-    return List.copyOf(lost);
+    return List.copyOf(lost.keySet());
+  }
+
+  /** How many of them were found to be lost at this moment or later. */
+  public long lostSince(Duration moment) {
+    return lost.values().stream().filter(at -> at.compareTo(moment) >= 0).count();
   }
 
   /** The times in which a client waited for more than 0.2 s, the current one included. */
@@ -55,13 +58,13 @@ public final class Ledger {
   }
 
   void lose(int write) {
-    lost.add(write);
+    lost.putIfAbsent(write, now.get());
   }
 
   /** Like {@link #lose} for each of these writes, but any other is no longer lost. */
   void loseOnly(List<Integer> gone) {
-    lost.clear();
-    lost.addAll(gone);
+    lost.keySet().retainAll(gone);
+    gone.forEach(this::lose);
   }
 
   void check() {
@@ -69,7 +72,8 @@ public final class Ledger {
         lost.isEmpty(),
         "no acknowledged write is lost",
         () -> lost.size() == 1
-            ? "write " + lost.first() + " is gone"
-            : lost.size() + " writes are gone, from number " + lost.first() + " to " + lost.last());
+            ? "write " + lost.firstKey() + " is gone"
+            : lost.size() + " writes are gone, from number " + lost.firstKey() + " to "
+                + lost.lastKey());
   }
 }

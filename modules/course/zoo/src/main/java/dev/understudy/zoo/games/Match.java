@@ -3,6 +3,7 @@ package dev.understudy.zoo.games;
 import dev.understudy.chaos.Subject;
 import dev.understudy.cluster.InvariantBroken;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,18 +13,22 @@ import java.util.function.Supplier;
 
 /** A run of a game. Every match promises to lose no acknowledged write; a game may promise more. */
 public final class Match implements Subject.Play {
+  private record Check(Harm harm, Runnable promise) {}
+
   private final Ledger ledger;
-  private final List<Runnable> promises = new ArrayList<>();
+  private final List<Check> checks = new ArrayList<>();
+  private final List<Record> acts = new ArrayList<>();
   private final Map<String, Supplier<String>> notes = new TreeMap<>();
   private Consumer<Record> onAct = act -> {};
   private Predicate<String> onPause = node -> false;
   private Runnable wakeWriter; // null if the game has no client that writes
   private boolean isByHand;
   private int orderedWrites;
+  private int awaitedWrite;
 
   Match(Ledger ledger) {
     this.ledger = ledger;
-    promises.add(ledger::check);
+    promise(Harm.LOST_WRITE, ledger::check);
   }
 
   /** The writes, as the clients saw them. */
@@ -44,6 +49,16 @@ public final class Match implements Subject.Play {
   /** True if the client writes only on request. */
   public boolean isByHand() {
     return isByHand;
+  }
+
+  /** The number of the write for whose answer the client waits; 0 if there is none. */
+  public int awaitedWrite() {
+    return awaitedWrite;
+  }
+
+  /** The player's acts so far, in order. */
+  public List<Record> acts() {
+    return List.copyOf(acts);
   }
 
   /** Makes the client write only on request, or at its own pace again. */
@@ -71,12 +86,35 @@ public final class Match implements Subject.Play {
 
   @Override
   public void act(Record act) {
+    acts.add(act);
     onAct.accept(act);
+  }
+
+  /** Brings the ledger up to date, and returns each promise that is broken now. */
+  public Map<Harm, InvariantBroken> harms() {
+    Map<Harm, InvariantBroken> harms = new EnumMap<>(Harm.class);
+    for (Check check : checks) {
+      try {
+        check.promise().run();
+      } catch (InvariantBroken broken) {
+        harms.putIfAbsent(check.harm(), broken);
+      }
+    }
+    return harms;
+  }
+
+  /** Throws {@link InvariantBroken} if the game shows this harm now. */
+  public void check(Harm harm) {
+    checks.stream()
+        .filter(check -> check.harm() == harm)
+        .forEach(it -> it.promise().run());
   }
 
   @Override
   public void check() {
-    promises.forEach(Runnable::run);
+    harms().values().stream().findFirst().ifPresent(broken -> {
+      throw broken;
+    });
   }
 
   @Override
@@ -85,8 +123,12 @@ public final class Match implements Subject.Play {
   }
 
   /** Adds a check that throws {@link InvariantBroken}. It runs before the earlier ones. */
-  void promise(Runnable check) {
-    promises.add(0, check);
+  void promise(Harm harm, Runnable check) {
+    checks.addFirst(new Check(harm, check));
+  }
+
+  void await(int write) {
+    awaitedWrite = write;
   }
 
   void describe(String node, Supplier<String> note) {

@@ -5,6 +5,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.ClusterProbe;
 import dev.understudy.cluster.Node;
 import dev.understudy.election.BullyNode;
+import dev.understudy.raft.RaftMessage;
 import dev.understudy.raft.RaftNode;
 import dev.understudy.storage.Command;
 import dev.understudy.zoo.raft.ForgetsItsVote;
@@ -69,7 +70,12 @@ public record NodeGame(String name, Label label, Supplier<? extends Node> factor
 
   @Override
   public void setUp(Cluster cluster, List<String> nodes, Match match) {
-    match.promise(new OneLeader(cluster)::check);
+    match.promise(Harm.TWO_LEADERS, new OneLeader(cluster)::check);
+    if (name.equals(YOURS)) {
+      OpaqueMembers.watch(cluster, match);
+    } else { // of our own nodes, only Raft takes writes
+      Logs.watch(cluster, match, nodes, RaftMessage.Entry.class);
+    }
     cluster.start(factory, nodes.toArray(String[]::new));
     if (new ClusterProbe(cluster).handles(nodes.get(0), new Request("", 0, new Command.Get("")))) {
       Writer.join(cluster, match);

@@ -1,6 +1,7 @@
 package dev.understudy.zoo.games;
 
 import dev.understudy.cluster.Cluster;
+import dev.understudy.replication.Entry;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.Operator;
 import dev.understudy.replication.ReplicationMessage.Standing;
@@ -45,6 +46,7 @@ public record ReplicationGame(String name, String design, Mode mode) implements 
   public void setUp(Cluster cluster, List<String> nodes, Match match) {
     cluster.start(() -> new LogReplica(mode), nodes.toArray(String[]::new));
     Writer.join(cluster, match);
+    Logs.watch(cluster, match, nodes, Entry.class);
     Operator operator = cluster.join("operator", new Replacing(nodes.get(0)));
     match.onAct(promote -> operator.promoteAfter(Duration.ZERO));
   }

@@ -86,12 +86,15 @@ final class Shoppers {
   }
 
   /** A toy that one member has dropped comes back if a later write extends another member's cart. */
-  void check() {
+  void checkToys() {
     ledger.loseOnly(cart.lost(ledger.acknowledged().keySet()));
     InvariantBroken.unless(
         ledger.lost().isEmpty(),
         "the cart loses no acknowledged toy",
         () -> "the " + toy(ledger.lost().get(0)) + " is gone");
+  }
+
+  void checkReads() {
     InvariantBroken.unless(
         staleRead.isEmpty(), "a single copy could have given every answer", staleRead);
   }

@@ -1,6 +1,7 @@
 package dev.understudy.zoo.games;
 
 import dev.understudy.cluster.Client;
+import dev.understudy.cluster.ClientMessage.Request;
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
@@ -10,12 +11,13 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Lets an ordinary client append 1, 2, 3 … to one key. Each answer has the history of the leader that
- * gave it, and an acknowledged write that this lacks is lost. No member is inspected.
+ * gave it, and an acknowledged write that this lacks is lost, even if the disk of another node has it.
  */
 final class Writer extends Node {
   static final String CLIENT = "alice";
@@ -43,6 +45,13 @@ final class Writer extends Node {
     match.onWake(() -> writer.begin(_ -> writer.write()));
   }
 
+  /** The number of the write in this request; empty for any other request. */
+  static Optional<Integer> numberOf(Request request) {
+    return request.client().equals(CLIENT) && request.command() instanceof Command.Append append
+        ? Optional.of(Integer.valueOf(append.suffix().strip()))
+        : Optional.empty();
+  }
+
   @Override
   protected Handlers handlers() {
     return Handlers.of();
@@ -57,6 +66,7 @@ final class Writer extends Node {
   private void write() {
     if (!isWaiting && match.takeWrite()) {
       int number = ledger.begin();
+      match.await(number);
       ask(new Command.Append(KEY, " " + number), previous -> onWritten(number, previous));
     } else if (!isWaiting && ledger.waits().hasGivenUp(CLIENT)) {
       read();
@@ -84,6 +94,7 @@ final class Writer extends Node {
     }
     client.execute(command).onSuccess(outcome -> {
       isWaiting = false;
+      match.await(0);
       ledger.waits().onOutcome(CLIENT, outcome.isOk());
       if (outcome instanceof Outcome.Ok<String> answer) {
         String history = Objects.toString(answer.value(), "");
