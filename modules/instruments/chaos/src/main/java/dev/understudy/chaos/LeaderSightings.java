@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 final class LeaderSightings {
   /** Nodes that trace only these use our words, and really had no leader. */
-  private static final Set<String> NOT_ELECTED = Set.of("follower", "candidate");
+  private static final List<String> NOT_ELECTED = List.of("follower", "candidate");
 
   private final Set<String> roles = new TreeSet<>();
   private boolean isAskedFor;
