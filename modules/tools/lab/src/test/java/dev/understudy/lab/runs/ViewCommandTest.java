@@ -43,6 +43,7 @@ class ViewCommandTest extends InEmptyProject {
         .contains("starts, as follower of epoch 1")
         .doesNotContain("becomes promote");
     assertThat(view("view", "two-coordinators-terms")).contains("starts, as follower of term 0");
+    assertThat(view("view", "fencing-two-nodes")).contains("starts, as standby");
     Scenario raft = Lessons.scenarios().stream()
         .filter(scenario -> scenario.name().equals("raft-failover"))
         .findFirst()

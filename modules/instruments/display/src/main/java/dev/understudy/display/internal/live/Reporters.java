@@ -23,6 +23,7 @@ public final class Reporters {
       "dev.understudy.crdt.internal.CrdtReporter",
       "dev.understudy.election.BullyReporter$Provider",
       "dev.understudy.fencing.FenceReporter$Provider",
+      "dev.understudy.fencing.scenario.LeaderReporter$Provider",
       "dev.understudy.raft.ServerReporter$Provider",
       "dev.understudy.raft.RaftReporter$Provider",
       "dev.understudy.replica.ReplicaReporter$Provider",
