@@ -109,8 +109,8 @@ record Goal(Duration lasting, BiConsumer<Cluster, Match> promise, boolean allows
         Duration.ofSeconds(2),
         (cluster, match) -> InvariantBroken.unless(
             !waitsForFence(cluster),
-            "a failed leader is replaced",
-            "the orchestrator has waited 2 s for its fence"));
+            "a failover does not wait long for its fence",
+            "the orchestrator has waited for 2 s"));
   }
 
   static Goal lostAndOverwritten() {

@@ -248,7 +248,8 @@ final class WhyNot {
   private String lostItem() {
     boolean hasRemoved =
         match.acts().stream().anyMatch(act -> act instanceof Shop shop && !shop.adds());
-    if (hasRemoved && !(match.note("athens") + match.note("byzantium")).contains("tea")) {
+    boolean hasTea = (match.note("athens") + match.note("byzantium")).contains("tea");
+    if (hasRemoved && (!hasTea || !match.ledger().lost().isEmpty())) {
       return "you have removed milk, so its loss does not count. Lose the tea, or start over.";
     } else if (members.stream().anyMatch(node -> isDown(node) || isPaused(node))) {
       return "a replica is not working, so the baskets cannot be merged.";

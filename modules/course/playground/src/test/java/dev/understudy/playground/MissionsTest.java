@@ -118,6 +118,7 @@ class MissionsTest {
         "stuck-failover|3000|600:crash:athens,965:pause:orchestrator|it waits for you",
         "lost-item|1500|958:pause:athens,963:act:0,993:act:5,1393:heal|you have removed milk",
         "lost-item|3000|100:cut:athens:byzantium,200:act:5,300:act:5,400:act:0,600:heal|you have removed milk",
+        "lost-item|3000|50:act:0,100:act:2,200:cut:athens:byzantium,400:act:0,600:act:4,1000:heal|you have removed milk",
         "false-alarm|900|500:pause:cyrene,550:heal|has heard a heartbeat",
         "false-alarm|750|500:pause:cyrene|an election has begun",
         "false-alarm|3000|500:pause:cyrene|no hiccup",
