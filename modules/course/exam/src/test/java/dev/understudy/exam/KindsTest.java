@@ -14,10 +14,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("thorough")
 class KindsTest {
   private static final int SEEDS = Integer.getInteger("understudy.chaos.seeds", 60);
   private static final List<ExamQuestion> ALL = IntStream.rangeClosed(1, SEEDS)
