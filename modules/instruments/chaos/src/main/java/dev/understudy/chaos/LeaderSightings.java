@@ -1,7 +1,10 @@
 package dev.understudy.chaos;
 
+import static java.util.function.Predicate.not;
+
 import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.Roles;
 import dev.understudy.cluster.internal.control.EngineAccess;
 import dev.understudy.cluster.trace.TraceEvent;
 import java.util.List;
@@ -13,11 +16,9 @@ import java.util.TreeSet;
  * something else, or trace no role at all.
  */
 final class LeaderSightings {
-  /** Nodes that trace only these use our words, and really had no leader. */
-  private static final List<String> NOT_ELECTED = List.of("follower", "candidate");
-
-  private final Set<String> roles = new TreeSet<>();
+  private final Set<String> roles = new TreeSet<>(); // traced, or in a field at the end of a run
   private boolean isAskedFor;
+  private boolean hasSeenLeader;
 
   /** Checks a promise, and notes whether it asks for the leaders. */
   void watch(Cluster cluster, Runnable check) {
@@ -27,28 +28,31 @@ final class LeaderSightings {
   }
 
   void afterRun(Cluster cluster) {
-    if (isAskedFor && !hasSeenLeader()) {
-      for (TraceEvent event : cluster.trace().events()) {
-        if (event instanceof TraceEvent.RoleChanged changed) {
-          roles.add(changed.role());
-        }
+    if (!isAskedFor || hasSeenLeader) {
+      return;
+    }
+    for (TraceEvent event : cluster.trace().events()) {
+      if (event instanceof TraceEvent.RoleChanged changed) {
+        roles.add(changed.role());
+        hasSeenLeader |= NodeView.isLeading(changed.role());
       }
     }
+    cluster.view().nodes().stream()
+        .map(NodeView::role)
+        .filter(not(String::isEmpty))
+        .forEach(roles::add);
   }
 
   /** Why the runs so far prove nothing; empty if they do. */
   List<String> doubts() {
-    if (!isAskedFor || hasSeenLeader() || (!roles.isEmpty() && NOT_ELECTED.containsAll(roles))) {
+    boolean isLeaderless = !roles.isEmpty() && roles.stream().allMatch(Roles::isSubordinate);
+    if (!isAskedFor || hasSeenLeader || isLeaderless) {
       return List.of();
     }
     return List.of(
-        "a promise asks for leaders(), but no node has led in any run, and the nodes traced "
-            + (roles.isEmpty() ? "no role" : "only the roles " + roles)
+        "a promise asks for leaders(), but no node has traced a leading role in any run. They had "
+            + (roles.isEmpty() ? "no role" : "the roles " + roles)
             + ". Call traceRole(\"leader\", term) in the node that leads, or let the promise read the nodes"
             + " with cluster.read");
-  }
-
-  private boolean hasSeenLeader() {
-    return roles.stream().anyMatch(NodeView::isLeading);
   }
 }

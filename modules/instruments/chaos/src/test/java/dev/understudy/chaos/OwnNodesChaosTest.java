@@ -69,6 +69,19 @@ class OwnNodesChaosTest {
     }
   }
 
+  static final class Untraced extends Node {
+    final String role;
+
+    Untraced(String role) {
+      this.role = role;
+    }
+
+    @Override
+    protected Handlers handlers() {
+      return Handlers.of();
+    }
+  }
+
   private final Chaos counters = Chaos.of(Counter::new, "a", "b")
       .action("anna adds %d", (cluster, n) -> cluster.tell("anna", "a", new Add(n)));
 
@@ -114,10 +127,14 @@ class OwnNodesChaosTest {
   void leaders() {
     assertThat(oneLeader(() -> new InRole("leader")).failures()).isEqualTo(2);
     assertThatThrownBy(oneLeader(() -> new InRole("master"))::assertKept)
-        .hasMessageContainingAll("is unknown", "only the roles [master]", "traceRole(");
+        .hasMessageContainingAll("is unknown", "the roles [master]", "traceRole(");
     assertThatThrownBy(oneLeader(Counter::new)::assertKept)
         .hasMessageContainingAll("is unknown", "no role");
-    oneLeader(() -> new InRole("candidate")).assertKept();
+    assertThatThrownBy(oneLeader(() -> new Untraced("leader"))::assertKept)
+        .hasMessageContainingAll("is unknown", "the roles [leader]");
+    oneLeader(() -> new Untraced("pre-candidate")).assertKept();
+    oneLeader(() -> new InRole("Candidate")).assertKept();
+    oneLeader(() -> new InRole("standby")).assertKept();
     Chaos.of(() -> new InRole("master"), "a")
         .always("it runs", cluster -> cluster.isRunning("a"))
         .once("somebody looks", Cluster::leaders)

@@ -1,6 +1,7 @@
 package dev.understudy.display.internal.diagram;
 
 import dev.understudy.cluster.NodeView;
+import dev.understudy.cluster.internal.Roles;
 import dev.understudy.cluster.live.NodeSummary;
 import dev.understudy.cluster.trace.Trace;
 import dev.understudy.cluster.trace.TraceEvent;
@@ -17,10 +18,6 @@ import java.util.Set;
 
 /** The roles in the page of a trace, from each node's start and in the words of its protocol. */
 final class ViewerRoles {
-  /** What a node can become, besides a leader. Any other role may be a verb, such as "promote". */
-  private static final Set<String> NOUNS =
-      Set.of("follower", "candidate", "learner", "backup", "replica", "standby", "secondary");
-
   private record Start(String node, int incarnation) {}
 
   private final Wording wording;
@@ -69,7 +66,8 @@ final class ViewerRoles {
     String word = epochWord(role.node());
     boolean hasNoEpoch = word.equals("epoch") && role.epoch() == 0; // terms do count from 0
     String epoch = hasNoEpoch ? "" : " of " + word + " " + role.epoch();
-    boolean isNoun = NodeView.isLeading(role.role()) || NOUNS.contains(role.role());
+    // Any other role may be a verb, such as "promote".
+    boolean isNoun = NodeView.isLeading(role.role()) || Roles.isSubordinate(role.role());
     String name = isNoun ? role.role() : "the state \"" + role.role() + "\"";
     return event instanceof Started
         ? event.text() + (isNoun ? ", as " : ", in ") + name + epoch
