@@ -50,6 +50,7 @@
         <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>benchmarks/results/**</include>
+        <include>benchmarks/aeron/**</include>
         <include>benchmarks/sofajraft/**</include>
         <include>notebooks/**</include>
         <include>starter/pom.xml</include>

@@ -15,8 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** Sets a key, and gets its previous value. It retries nothing, because that could apply it twice. */
-public final class SofaClient
-    implements BiFunction<String, String, CompletionStage<?>>, AutoCloseable {
+public final class SofaClient implements BiFunction<String, String, CompletionStage<?>> {
   /** It warns that it cannot open a StringBuilder, and none is sent. */
   private static final Logger HESSIAN = Logger.getLogger("com.caucho.hessian");
 
@@ -52,11 +51,5 @@ public final class SofaClient
       previous.completeExceptionally(noLeader);
     }
     return previous;
-  }
-
-  @Override
-  public void close() {
-    routes.removeGroup("map");
-    service.shutdown();
   }
 }

@@ -11,28 +11,19 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import java.io.BufferedOutputStream;
-import java.io.File;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The map of {@code EmbeddedMap} on SOFAJRaft, with the same arguments. */
+/** The map of {@code EmbeddedMap} on SOFAJRaft, with the same arguments. It takes no snapshots. */
 public final class SofaMap extends StateMachineAdapter {
   /** A command: the length of the key in one byte, the key, and the value. */
   public static final class Put implements Serializable {
@@ -53,8 +44,7 @@ public final class SofaMap extends StateMachineAdapter {
     }
   }
 
-  private Map<String, String> map = new HashMap<>();
-  private int snapshotEvery;
+  private final Map<String, String> map = new HashMap<>();
   private volatile Node node;
 
   @Override
@@ -69,34 +59,6 @@ public final class SofaMap extends StateMachineAdapter {
         answer.reply().previous = previous == null ? new byte[0] : previous.getBytes(UTF_8);
         answer.run(Status.OK());
       }
-      if (entries.getIndex() % snapshotEvery == 0) {
-        node.snapshot(status -> {});
-      }
-    }
-  }
-
-  @Override
-  public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-    try (var file = new FileOutputStream(new File(writer.getPath(), "map"));
-        var out = new ObjectOutputStream(new BufferedOutputStream(file))) {
-      out.writeObject(map);
-      out.flush();
-      file.getFD().sync();
-      writer.addFile("map");
-      done.run(Status.OK());
-    } catch (IOException failed) {
-      done.run(new Status(RaftError.EIO, failed.toString()));
-    }
-  }
-
-  @Override
-  @SuppressWarnings("unchecked")
-  public boolean onSnapshotLoad(SnapshotReader reader) {
-    try (var in = new ObjectInputStream(new FileInputStream(new File(reader.getPath(), "map")))) {
-      map = (Map<String, String>) in.readObject();
-      return true;
-    } catch (IOException | ClassNotFoundException failed) {
-      return false;
     }
   }
 
@@ -104,7 +66,6 @@ public final class SofaMap extends StateMachineAdapter {
   public static void main(String[] arguments) throws IOException {
     PeerId self = JRaftUtils.getPeerId(arguments[0].split(",")[Integer.parseInt(arguments[1])]);
     SofaMap machine = new SofaMap();
-    machine.snapshotEvery = Integer.parseInt(arguments[3]);
     NodeOptions options = new NodeOptions(); // it syncs its log by default
     options.getRaftOptions().setSyncMeta(true);
     options.getRaftOptions().setEnableLogEntryChecksum(true);
@@ -112,7 +73,6 @@ public final class SofaMap extends StateMachineAdapter {
     options.setInitialConf(JRaftUtils.getConfiguration(arguments[0]));
     options.setLogUri(arguments[2] + "/log");
     options.setRaftMetaUri(arguments[2] + "/meta");
-    options.setSnapshotUri(arguments[2] + "/snapshot");
     RpcServer server =
         new BoltRpcServer(new com.alipay.remoting.rpc.RpcServer(self.getIp(), self.getPort(), true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);

@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -85,19 +84,9 @@ public final class Contender implements AutoCloseable {
         cluster::close, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
   }
 
-  /** All writers share the client. The caller closes the cluster. */
-  public static Contender of(LibraryCluster cluster) {
-    return of(cluster, Collections.nCopies(CLIENTS, cluster.client));
-  }
-
-  /** Each writer has a client of its own, with its own connections. Only for our library. */
-  public static Contender withOwnClients(LibraryCluster cluster) {
-    return of(cluster, Stream.generate(cluster.newClient).limit(CLIENTS).toList());
-  }
-
-  private static Contender of(LibraryCluster cluster, List<Putter> clients) {
-    return new Contender(
-        () -> {}, null, cluster.pids(), (loop, writers) -> loop.run(clients, writers));
+  /** The members of a library, which another process ends. Each writer takes one of these clients. */
+  static Contender of(List<Long> pids, List<Putter> clients) {
+    return new Contender(() -> {}, null, pids, (loop, writers) -> loop.run(clients, writers));
   }
 
   public static Contender of(FloorCluster floor) {

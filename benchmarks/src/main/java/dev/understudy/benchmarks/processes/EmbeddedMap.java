@@ -36,12 +36,11 @@ final class EmbeddedMap implements StateMachine<EmbeddedMap.Put, String, Map<Str
         .members("n0=%s,n1=%s,n2=%s".formatted((Object[]) addresses.split(",")));
   }
 
-  /** Runs a member until its input ends: {@code ADDRESSES 0|1|2 FOLDER ENTRIES_PER_SNAPSHOT}. */
+  /** Runs a member until its input ends: {@code ADDRESSES 0|1|2 FOLDER}. */
   public static void main(String[] arguments) throws IOException {
     cluster(arguments[0])
         .name("n" + arguments[1])
         .folder(Path.of(arguments[2]))
-        .options(options -> options.withSnapshotEvery(Integer.parseInt(arguments[3])))
         .start(Vertx.vertx(), new EmbeddedMap())
         .await();
     System.in.read();

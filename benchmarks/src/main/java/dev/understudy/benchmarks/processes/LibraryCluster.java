@@ -1,127 +1,134 @@
 package dev.understudy.benchmarks.processes;
 
 import dev.understudy.benchmarks.harness.Scratch;
+import dev.understudy.benchmarks.processes.Contender.Round;
 import dev.understudy.distributed.ClusterFile;
-import dev.understudy.drills.EtcdComparison.Putter;
 import dev.understudy.launch.Program;
-import dev.understudy.raft.RaftClient;
-import io.vertx.core.Vertx;
-import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Three processes that embed a Raft library, and a client in this one. */
+/** Three processes that embed a Raft library, and a fourth with their clients. */
 public final class LibraryCluster implements AutoCloseable {
-  static final int ENTRIES_PER_SNAPSHOT = 3000; // before our default of 4 MiB is reached
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final String ENDED = "ended";
 
-  /** The jars that an application gets with the library. The rest of the course would slow its start. */
-  private static final Pattern OF_LIBRARY = Pattern.compile(
-      "vertx-core|netty|jackson-(core|databind|ann)|micrometer-(core|commons|obs)|Hdr|jspecify|edn"
-          + "|understudy-(benchmarks|embedded|raft|coordination|distributed|cluster|storage|http"
-          + "|forms|launch|checker|fencing|sim-\\d)");
+  /** For every library: the flags that our manual gives to an application, and what Aeron needs. */
+  private static final List<String> FLAGS = Stream.concat(
+          Program.serverFlags().stream().filter(flag -> flag.matches("-XX:(Tier\\d|.*Inline).*")),
+          Stream.of(
+              "-Xms256m",
+              "-Xmx1g",
+              "-XX:+UseG1GC",
+              "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+              "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+              "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"))
+      .toList();
+
+  /** What the JVMs do with the AOT caches in a folder: one for the members, one for the clients. */
+  public enum Cache {
+    NONE,
+    /** The first member and the clients write theirs when they end. */
+    RECORD,
+    USE
+  }
 
   private final Scratch scratch = new Scratch();
-  private final List<Process> members = new ArrayList<>();
-  private final long beganNanos = System.nanoTime();
-  private final String addresses = String.join(
-      ",",
-      ClusterFile.local("raft", Contender.TIMEOUT, List.of("a", "b", "c"), 0)
-          .members()
-          .values());
-  private AutoCloseable connection;
-  Putter client;
-  Supplier<Putter> newClient; // null for SOFAJRaft
+  private final Path folder = scratch.make();
+  private final List<Process> processes = new ArrayList<>(); // the last one has the clients
+  private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+  private final Library library;
+  private final long beganNanos;
 
-  private LibraryCluster(String main, String classPath) throws IOException {
-    Path folder = scratch.make();
+  /** Starts the processes. */
+  public LibraryCluster(Library library, Cache cache, Path caches) throws IOException {
+    this.library = library;
+    ClusterFile free = ClusterFile.local("raft", Contender.TIMEOUT, List.of("a", "b", "c"), 0);
+    String addresses = String.join(",", free.members().values());
+    beganNanos = System.nanoTime();
     for (int i = 0; i < 3; i++) {
       Path own = Files.createDirectory(folder.resolve("member" + i));
-      members.add(Program.of(Program.javaExecutable().toString(), "-Xms64m", "-Xmx1g")
-          .with("-XX:+UseG1GC", "-Djava.io.tmpdir=" + folder, "-Dlogging.path=" + folder)
-          .with(
-              "-cp", classPath, main, addresses, "" + i, own.toString(), "" + ENTRIES_PER_SNAPSHOT)
+      Cache its = cache == Cache.RECORD && i > 0 ? Cache.NONE : cache;
+      processes.add(java(its, caches.resolve(library.name() + "-member.aot"))
+          .with(library.member(), addresses, "" + i, own.toString())
           .outputTo(folder.resolve("log"))
           .start());
     }
+    processes.add(java(cache, caches.resolve(library.name() + "-client.aot"))
+        .with(LibraryDriver.class.getName(), library.client(), addresses)
+        .with(processes.stream().map(member -> "" + member.pid()).toList())
+        .errorsTo(folder.resolve("log"))
+        .start());
+    Program.read(processes.getLast(), this::onLine, () -> answers.add(ENDED));
   }
 
-  public static LibraryCluster ours() throws IOException {
-    String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !entry.endsWith(".jar")
-            || OF_LIBRARY.matcher(new File(entry).getName()).lookingAt())
-        .collect(Collectors.joining(File.pathSeparator));
-    LibraryCluster cluster = new LibraryCluster(EmbeddedMap.class.getName(), classPath);
-    Vertx vertx = Vertx.vertx();
-    cluster.connection = () -> vertx.close().await();
-    cluster.newClient = () -> {
-      RaftClient<EmbeddedMap.Put, String> commands = EmbeddedMap.cluster(cluster.addresses)
-          .connect(vertx, EmbeddedMap.class)
-          .await();
-      return (key, value) -> commands.submit(new EmbeddedMap.Put(key, value)).toCompletionStage();
-    };
-    cluster.client = cluster.newClient.get();
-    return cluster;
+  private Program java(Cache cache, Path file) {
+    return Program.of(Program.javaExecutable().toString())
+        .with(FLAGS)
+        .with(
+            switch (cache) {
+              case NONE -> List.of();
+              case RECORD -> List.of("-XX:AOTCacheOutput=" + file);
+              case USE ->
+                List.of("-XX:AOTCache=" + file, "-XX:AOTMode=on"); // fails if it does not fit
+            })
+        .with("-Djava.io.tmpdir=" + folder, "-Dlogging.path=" + folder)
+        .with("-cp", library.classPath());
   }
 
-  /** The client has a class loader of its own, because SOFAJRaft needs another Netty than Vert.x. */
-  @SuppressWarnings("unchecked") // see SofaClient
-  public static LibraryCluster sofaJRaft(String classPath, ClassLoader loader)
-      throws IOException, ReflectiveOperationException {
-    LibraryCluster cluster = new LibraryCluster("peer.SofaMap", classPath);
-    Object client = loader
-        .loadClass("peer.SofaClient")
-        .getConstructor(String.class)
-        .newInstance(cluster.addresses);
-    cluster.connection = (AutoCloseable) client;
-    cluster.client = ((BiFunction<String, String, CompletionStage<?>>) client)::apply;
-    return cluster;
+  private void onLine(String line) {
+    if (line.startsWith(LibraryDriver.ANSWER)) {
+      answers.add(line.substring(LibraryDriver.ANSWER.length()));
+    }
   }
 
   /** Waits for the first acknowledged write, and returns the seconds since the start. */
-  public double awaitFirstWrite() throws InterruptedException {
-    while (true) {
-      try {
-        client.put("first", "bear").toCompletableFuture().join();
-        break;
-      } catch (CompletionException early) {
-        if (System.nanoTime() - beganNanos > START_TIMEOUT.toNanos()) {
-          throw new IllegalStateException("the members have acknowledged no write", early);
-        }
-        Thread.sleep(50);
-      }
-    }
-    double seconds = (System.nanoTime() - beganNanos) / 1e9;
-    Object previous = client.put("first", "fox").toCompletableFuture().join();
-    if (!"bear".equals(previous)) {
-      throw new IllegalStateException("expected the previous value bear, but got " + previous);
-    }
-    return seconds;
+  public double awaitFirstWrite() throws IOException, InterruptedException {
+    awaitAnswer();
+    return (System.nanoTime() - beganNanos) / 1e9;
   }
 
-  List<Long> pids() {
-    return members.stream().map(Process::pid).toList();
+  /** One round, with one client for all writers or one for each. */
+  public Round write(int writers, int clients, int bytes, Duration time)
+      throws IOException, InterruptedException {
+    var orders = processes.getLast().outputWriter(StandardCharsets.UTF_8);
+    orders.write(writers + " " + clients + " " + bytes + " " + time.toMillis() + "\n");
+    orders.flush();
+    return LibraryDriver.roundIn(awaitAnswer());
   }
 
+  private String awaitAnswer() throws IOException, InterruptedException {
+    String answer = answers.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    if (answer == null || answer.equals(ENDED)) {
+      throw new IllegalStateException("the client of " + library.name()
+          + " gives no answer. The processes have printed:\n"
+          + Files.readString(folder.resolve("log")));
+    }
+    return answer;
+  }
+
+  /** Lets the processes end by themselves, so that they write their caches and free shared memory. */
   @Override
-  public void close() {
+  public void close() throws IOException {
     try {
-      connection.close();
-    } catch (Exception failed) {
-      throw new IllegalStateException("a client does not close", failed);
+      for (Process process : processes.reversed()) {
+        process.getOutputStream().close();
+      }
+      for (Process process : processes) {
+        process.waitFor(TIMEOUT);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
     } finally {
-      members.forEach(Program::kill);
+      processes.forEach(Program::kill);
       scratch.remove();
     }
   }

@@ -17,14 +17,14 @@ import org.openjdk.jmh.runner.RunnerException;
  * {@code storage}, {@code simulator}, {@code crdt} or {@code
  * checker}, which judges the histories in the folder HISTORIES. Its report is written to {@code
  * FOLDER/PART.json} when it is complete. PEERS is the folder in which npm installs the libraries
- * for comparison with {@code crdt}, and Maven builds the peer of {@code library}. Progress is printed to standard output.
+ * for comparison with {@code crdt}, and Maven builds the peers of {@code library}. Progress is printed to standard output.
  */
 public final class BenchMain {
   private BenchMain() {}
 
   /** Measures the parts one after the other. */
   public static void main(String[] arguments)
-      throws IOException, RunnerException, InterruptedException, ReflectiveOperationException {
+      throws IOException, RunnerException, InterruptedException {
     Parent.endWith();
     Effort effort = arguments[0].equals("quick") ? Effort.QUICK : Effort.FULL;
     Path folder = Path.of(arguments[1]);
@@ -52,7 +52,7 @@ public final class BenchMain {
   }
 
   private static Object measure(String part, Effort effort, Path histories, Path peers)
-      throws IOException, RunnerException, InterruptedException, ReflectiveOperationException {
+      throws IOException, RunnerException, InterruptedException {
     String data = System.getenv("UNDERSTUDY_DATA");
     return switch (part) {
       case "modes" -> ModesReport.measure(effort, System.out::println);
@@ -61,8 +61,7 @@ public final class BenchMain {
       case "replication-disk" -> new ReplicationRun(effort, System.out::println).runOnDisk();
       case "etcd" -> new EtcdRun(effort, System.out::println).run();
       case "postgres" -> new PostgresRun(effort, System.out::println).run();
-      case "library" ->
-        LibraryReport.measure(effort, peers.resolve("sofajraft"), System.out::println);
+      case "library" -> new LibraryRun(effort, peers, System.out::println).run();
       case "replication" -> new ReplicationRun(effort, System.out::println).run();
       case "failover" -> new FailoverRun(effort, System.out::println).run();
       case "endurance" -> EnduranceReport.measure(effort, System.out::println);

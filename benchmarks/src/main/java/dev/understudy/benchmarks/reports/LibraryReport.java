@@ -3,149 +3,124 @@ package dev.understudy.benchmarks.reports;
 import static dev.understudy.benchmarks.reports.PostgresReport.ALONE;
 import static dev.understudy.benchmarks.reports.PostgresReport.MANY;
 
-import dev.understudy.benchmarks.processes.Contender;
 import dev.understudy.benchmarks.processes.Contender.Round;
-import dev.understudy.benchmarks.processes.LibraryCluster;
 import dev.understudy.benchmarks.reports.PostgresReport.Row;
 import dev.understudy.benchmarks.statistics.Figure;
-import java.io.File;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** {@code EmbeddedMember} next to SOFAJRaft. Each value of a figure is from a new start of both. */
+/** {@code EmbeddedMember} next to its peers. Each value of a figure is from a new start of all. */
 record LibraryReport(
     String schema,
     boolean quick,
     Machine machine,
     List<Row> rows,
-    Figure ourStartSeconds,
-    Figure peerStartSeconds,
+    Map<String, Figure> startSeconds,
     List<Ratio> ratios) {
-  private static final String OURS = "EmbeddedMember";
-  private static final String PEER = "SOFAJRaft";
-  private static final Duration ROUND = Duration.ofSeconds(10);
-  private static final String APART = MANY + " with a client each";
-  private static final int WARM_ROUNDS =
-      5; // the compilers of four JVMs are busy for about a minute
+  static final String FIRST = MANY + ", the first 20 s";
+  static final String APART = MANY + " with a client each";
+  private static final int MEMBERS = 3;
 
-  /** The values of all starts of one system. Only ours has rounds with a client for each writer. */
-  record Starts(List<Double> seconds, List<Round> alone, List<Round> many, List<Round> apart) {
-    Starts() {
-      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  /** The values of all starts of one system. A list is empty if it has not had that load. */
+  record Starts(
+      String system,
+      List<Double> seconds,
+      List<Round> first,
+      List<Round> many,
+      List<Round> alone,
+      List<Round> apart) {
+    Starts(String system) {
+      this(
+          system,
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>(),
+          new ArrayList<>());
+    }
+
+    private List<Round> rounds(String load) {
+      return Map.of(FIRST, first, MANY, many, ALONE, alone, APART, apart).get(load);
+    }
+
+    private Row row(String load) {
+      return Row.of(system, "", load, rounds(load));
     }
   }
 
-  /** Takes the folder into which {@code benchmarks/sofajraft} was built. */
-  static LibraryReport measure(Effort effort, Path built, Consumer<String> out)
-      throws IOException, InterruptedException, ReflectiveOperationException {
-    String classPath = built.resolve("classes")
-        + File.pathSeparator
-        + Files.readString(built.resolve("class-path"));
-    List<URL> entries = new ArrayList<>();
-    for (String entry : classPath.split(File.pathSeparator)) {
-      entries.add(Path.of(entry).toUri().toURL());
-    }
-    ClassLoader loader =
-        new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    Thread.currentThread().setContextClassLoader(loader);
-    System.setProperty("logging.path", System.getProperty("java.io.tmpdir")); // or it logs at home
-    Starts ours = new Starts();
-    Starts peer = new Starts();
-    Progress progress = new Progress("library: start", out);
-    for (int start = 1; start <= effort.forks(); start++) {
-      progress.begin(start, effort.forks());
-      // Each runs alone, because an idle cluster takes up to a tenth of the machine.
-      for (boolean isOurs : List.of(start % 2 == 1, start % 2 == 0)) {
-        try (LibraryCluster cluster =
-            isOurs ? LibraryCluster.ours() : LibraryCluster.sofaJRaft(classPath, loader)) {
-          String name = isOurs ? OURS : PEER;
-          measure(effort, cluster, isOurs ? ours : peer, text -> progress.show(name + ", " + text));
-          if (isOurs) {
-            Round apart = measureApart(cluster);
-            ours.apart().add(apart);
-            progress.show(name + ", " + APART + ": " + apart.text());
-          }
-        }
-      }
-    }
-    return of(effort, ours, peer);
-  }
-
-  private static void measure(
-      Effort effort, LibraryCluster cluster, Starts starts, Consumer<String> figures)
-      throws InterruptedException {
-    double seconds = cluster.awaitFirstWrite();
-    starts.seconds().add(seconds);
-    figures.accept("first write after " + Figure.digits(seconds) + " s");
-    Contender contender = Contender.of(cluster);
-    List<String> values = Contender.values(PostgresRun.BYTES);
-    for (int round = 0; round < (effort.isQuick() ? 1 : WARM_ROUNDS); round++) {
-      contender.write(1, values, ROUND.dividedBy(5));
-      contender.write(Contender.CLIENTS, values, ROUND);
-    }
-    Round many = contender.write(Contender.CLIENTS, values, ROUND);
-    starts.many().add(many);
-    figures.accept(MANY + ": " + many.text());
-    Round alone = contender.write(1, values, ROUND.dividedBy(2));
-    starts.alone().add(alone);
-    figures.accept(ALONE + ": " + alone.text());
-  }
-
-  private static Round measureApart(LibraryCluster cluster) throws InterruptedException {
-    Contender contender = Contender.withOwnClients(cluster);
-    List<String> values = Contender.values(PostgresRun.BYTES);
-    contender.write(Contender.CLIENTS, values, ROUND);
-    return contender.write(Contender.CLIENTS, values, ROUND);
-  }
-
-  static LibraryReport of(Effort effort, Starts ours, Starts peer) {
-    Row we = Row.of(OURS, PEER, MANY, ours.many());
-    Row they = Row.of(PEER, OURS, MANY, peer.many());
-    Row weAlone = Row.of(OURS, PEER, ALONE, ours.alone());
-    Row theyAlone = Row.of(PEER, OURS, ALONE, peer.alone());
-    Row weApart = Row.of(OURS, PEER, APART, ours.apart());
-    Figure ourStart = Figure.of(ours.seconds());
-    Figure peerStart = Figure.of(peer.seconds());
+  static LibraryReport of(
+      Effort effort,
+      Starts ours,
+      Starts aeron,
+      Starts sofa,
+      Starts oursCached,
+      Starts aeronCached) {
+    List<Starts> all = List.of(ours, aeron, sofa, oursCached, aeronCached);
+    List<Row> rows = Stream.of(FIRST, MANY, APART, ALONE)
+        .flatMap(load ->
+            all.stream().filter(one -> !one.rounds(load).isEmpty()).map(one -> one.row(load)))
+        .toList();
+    Map<String, Figure> startSeconds = new LinkedHashMap<>();
+    all.forEach(one -> startSeconds.put(one.system(), Figure.of(one.seconds())));
+    Ratio apart = Ratio.atLeast(
+        APART + ", writes/s / " + sofa.system() + " with one client",
+        MEMBERS,
+        ours.row(APART).writesPerSecond().over(sofa.row(MANY).writesPerSecond()),
+        1);
+    List<Ratio> ratios = Stream.of(
+            cold(ours, aeron),
+            warm(ours, aeron),
+            cold(oursCached, aeronCached),
+            cold(ours, sofa),
+            warm(ours, sofa),
+            List.of(apart))
+        .flatMap(List::stream)
+        .toList();
     return new LibraryReport(
-        "understudy-bench-library-1",
-        effort.isQuick(),
-        Machine.here(),
-        List.of(weAlone, theyAlone, we, they, weApart),
-        ourStart,
-        peerStart,
-        List.of(
-            Ratio.atLeast(
-                MANY + ", writes/s / " + PEER,
-                3,
-                we.writesPerSecond().over(they.writesPerSecond()),
-                2),
-            Ratio.atMost(MANY + ", p99 / " + PEER, 3, we.p99Millis().over(they.p99Millis()), 1.3),
-            Ratio.atMost("time to the first write / " + PEER, 3, ourStart.over(peerStart), 1),
-            Ratio.atMost(
-                ALONE + ", p50 / " + PEER, 3, weAlone.p50Millis().over(theyAlone.p50Millis()), 0.7),
-            Ratio.atMost(
-                ALONE + ", p99 / " + PEER, 3, weAlone.p99Millis().over(theyAlone.p99Millis()), 1),
-            Ratio.withoutAim(
-                APART + ", writes/s / " + PEER + " with one client",
-                3,
-                weApart.writesPerSecond().over(they.writesPerSecond())),
-            Ratio.withoutAim(
-                MANY + ", processor time with the client's / " + PEER,
-                3,
-                we.processorMicrosPerWrite().over(they.processorMicrosPerWrite()))));
+        "understudy-bench-library-2", effort.isQuick(), Machine.here(), rows, startSeconds, ratios);
+  }
+
+  private static List<Ratio> cold(Starts ours, Starts peer) {
+    String to = " / " + peer.system();
+    Figure start = Figure.of(ours.seconds()).over(Figure.of(peer.seconds()));
+    Figure rate = ours.row(FIRST).writesPerSecond().over(peer.row(FIRST).writesPerSecond());
+    return List.of(
+        Ratio.atMost("time to the first write" + to, MEMBERS, start, 1),
+        Ratio.atLeast(FIRST + ", writes/s" + to, MEMBERS, rate, 1));
+  }
+
+  private static List<Ratio> warm(Starts ours, Starts peer) {
+    String to = " / " + peer.system();
+    Row we = ours.row(MANY);
+    Row they = peer.row(MANY);
+    Row weAlone = ours.row(ALONE);
+    Row theyAlone = peer.row(ALONE);
+    return List.of(
+        Ratio.atLeast(
+            MANY + ", writes/s" + to,
+            MEMBERS,
+            we.writesPerSecond().over(they.writesPerSecond()),
+            2),
+        Ratio.withoutAim(MANY + ", p99" + to, MEMBERS, we.p99Millis().over(they.p99Millis())),
+        Ratio.withoutAim(
+            MANY + ", processor time with the client's" + to,
+            MEMBERS,
+            we.processorMicrosPerWrite().over(they.processorMicrosPerWrite())),
+        Ratio.withoutAim(
+            ALONE + ", p50" + to, MEMBERS, weAlone.p50Millis().over(theyAlone.p50Millis())),
+        Ratio.withoutAim(
+            ALONE + ", p99" + to, MEMBERS, weAlone.p99Millis().over(theyAlone.p99Millis())));
   }
 
   String conditions() {
-    return machine + "; seconds from the start to the first write: " + OURS + " "
-        + ourStartSeconds.text() + ", " + PEER + " " + peerStartSeconds.text()
-        + "\n" + PEER
-        + " is made to take snapshots as often as we do. Its p99 may be lower with its defaults.";
+    return machine + "\nSeconds from the start to the first write: "
+        + startSeconds.entrySet().stream()
+            .map(start -> start.getKey() + " " + start.getValue().text())
+            .collect(Collectors.joining("; "))
+        + "\nAll have the same JVM flags. Only EmbeddedMember takes snapshots, and retries a write.";
   }
 }

@@ -72,12 +72,24 @@ class PeerReportsTest {
   @Test
   @DisplayName("The library is compared in rate, p99 and start, and a quick run gives no verdict")
   void library(@TempDir Path folder) throws IOException {
-    LibraryReport report =
-        LibraryReport.of(Effort.FULL, starts(3, 1500, 2000), starts(2, 600, 1000));
+    LibraryReport report = LibraryReport.of(
+        Effort.FULL,
+        starts("ours", 3, 1500, 2000),
+        starts("Aeron", 2, 1000, 1000),
+        starts("SOFAJRaft", 6, 600, 4000),
+        starts("ours with a cache", 1, 1800, 2000),
+        starts("Aeron with a cache", 2, 1200, 1000));
     assertThat(report.ratios())
-        .extracting(ratio -> ratio.value() + " " + ratio.verdict())
-        .containsExactly(
-            "2.5 reached", "2.0 missed", "1.5 missed", "2.0 missed", "2.0 missed", "2.5 ", "1.0 ");
+        .extracting(ratio -> ratio.what() + ": " + ratio.value() + " " + ratio.verdict())
+        .contains(
+            "64 writers, the first 20 s, writes/s / Aeron: 0.75 missed",
+            "64 writers, writes/s / Aeron: 1.5 missed",
+            "64 writers, writes/s / SOFAJRaft: 2.5 reached",
+            "64 writers, p99 / Aeron: 2.0 ",
+            "time to the first write / Aeron: 1.5 missed",
+            "time to the first write / SOFAJRaft: 0.5 reached",
+            "time to the first write / Aeron with a cache: 0.5 reached",
+            "64 writers with a client each, writes/s / SOFAJRaft with one client: 1.25 reached");
     for (Effort effort : Effort.values()) {
       Results results = new Results(folder, effort);
       results.add("library", report);
@@ -93,11 +105,15 @@ class PeerReportsTest {
     }
   }
 
-  private static LibraryReport.Starts starts(double seconds, double rate, long micros) {
+  /** Ours has half of its warm rate in the first seconds, and with a client for each writer. */
+  private static LibraryReport.Starts starts(
+      String system, double seconds, double rate, long micros) {
     Histogram waits = new Histogram(3);
     waits.recordValue(micros);
-    List<Contender.Round> rounds = List.of(new Contender.Round(rate, waits, 1));
-    return new LibraryReport.Starts(List.of(seconds), rounds, rounds, rounds);
+    List<Contender.Round> warm = List.of(new Contender.Round(rate, waits, 1));
+    List<Contender.Round> slower =
+        system.equals("ours") ? List.of(new Contender.Round(rate / 2, waits, 1)) : warm;
+    return new LibraryReport.Starts(system, List.of(seconds), slower, warm, warm, slower);
   }
 
   private static Row row(String system, String partner, String load, Figure all) {

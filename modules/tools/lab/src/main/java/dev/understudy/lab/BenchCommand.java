@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "  checker      the time to check a history",
       "  etcd         real processes, against the etcd on the PATH (10 min)",
       "  postgres     processes, against PostgreSQL, etcd and a floor (30 to 60 min)",
-      "  library      EmbeddedMember, against SOFAJRaft, which it fetches (17 min)",
+      "  library      EmbeddedMember, against Aeron and SOFAJRaft, which it fetches (30 min)",
       "  endurance    heap, disk and restart time of members in a long run (8 min)",
       "  snapshot     the longest wait while processes snapshot 200 MB (6 min)",
       "",
@@ -104,7 +104,7 @@ final class BenchCommand implements Callable<Integer> {
       "replication-disk", "3",
       "etcd", "10",
       "postgres", "30 to 60",
-      "library", "17",
+      "library", "30",
       "endurance", "8",
       "snapshot", "6");
 
@@ -195,9 +195,9 @@ final class BenchCommand implements Callable<Integer> {
     if (parts.contains("postgres") && Installation.find().isEmpty()) {
       throw new WrongInput(Installation.MISSING);
     }
-    if (parts.contains("library") && !buildPeer()) {
-      throw new NoVerdict(
-          "SOFAJRaft could not be fetched and built, see above; nothing was measured");
+    if (parts.contains("library")) {
+      buildPeer("aeron");
+      buildPeer("sofajraft");
     }
     if (fetch) {
       // If this fails, the report says what is missing.
@@ -226,24 +226,20 @@ final class BenchCommand implements Callable<Integer> {
     parts = parts.stream().filter(isFile.negate()).toList();
   }
 
-  private boolean buildPeer() throws IOException, InterruptedException {
-    Path pom = project.root().resolve("benchmarks/sofajraft/pom.xml");
+  private void buildPeer(String name) throws IOException, InterruptedException {
+    Path pom = project.root().resolve("benchmarks").resolve(name).resolve("pom.xml");
     if (!Files.exists(pom)) {
       throw new WrongInput("there is no " + pom + ": measure the library in the full edition");
     }
-    console.tell("building the peer; the first time fetches SOFAJRaft");
-    return run(Program.of(project
-            .root()
-            .resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd")
-            .toString())
-        .with(
-            "-B",
-            "-q",
-            "-f",
-            pom.toString(),
-            "-Dpeer.folder=" + Path.of(peers(), "sofajraft"),
-            "compile")
-        .in(project.root()));
+    console.tell("building the peer " + name + "; the first time fetches it");
+    Path wrapper = project.root().resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd");
+    Program maven = Program.of(wrapper.toString(), "-B", "-q", "-f", pom.toString())
+        .with("-Dpeer.folder=" + Path.of(peers(), name), "compile", "jar:jar")
+        .in(project.root());
+    if (!run(maven)) {
+      throw new NoVerdict(
+          name + " could not be fetched and built, see above; nothing was measured");
+    }
   }
 
   private void checkNode() throws IOException {
