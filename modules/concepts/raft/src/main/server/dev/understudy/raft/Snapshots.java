@@ -36,6 +36,7 @@ final class Snapshots {
   private static final int SMALL = 256 << 10; // bytes of a snapshot that holds nobody up
   private static final int LARGE = 4 << 20; // bytes of a snapshot
   private static final int MAX_IN_HEAP = 1 << 20; // bytes of a snapshot that the disk has too
+  private static final Duration MIN_GAP = Duration.ofSeconds(2); // between snapshots of a busy log
   private static final int MAX_DOUBLINGS = 6; // of the wait after a failure
   private static final String TOPIC = "snapshot";
 
@@ -54,6 +55,7 @@ final class Snapshots {
   private boolean isOwed; // an attempt has failed, and none has succeeded since
   private int failures; // in a row
   private Duration failedAt = Duration.ZERO;
+  private Duration restsUntil = Duration.ZERO; // after its last snapshot
   private Duration hintedAt = Duration.ZERO; // when this member last said that it is compacting
   private Duration hintHeardAt; // when another one did; null if none has
 
@@ -142,8 +144,11 @@ final class Snapshots {
     boolean yields = hintHeardAt != null && raft.isWithin(2 + rank, hintHeardAt);
     double share = isSmall() || snapshotBytes >= LARGE ? 1 : 32.0 / (32 + rank);
     boolean isFull = raft.logLimit.isFull(appliedBytes, interval);
+    boolean isOverdue =
+        appliedBytes / MOST_INTERVALS >= interval || appliedBytes >= raft.logLimit.shareOfHeap();
+    boolean rests = !isOverdue && isTooSoon(interval);
     boolean isDue = isFull
-        || appliedBytes - (yields ? interval / 2 : 0) >= share * interval
+        || (!rests && appliedBytes - (yields ? interval / 2 : 0) >= share * interval)
         || Math.max(raft.commitIndex - last.index(), inConvoys)
             >= share * raft.options.snapshotEvery()
         || raft.oldConvoys.needSnapshot();
@@ -151,13 +156,19 @@ final class Snapshots {
       return;
     }
     long start = startOfLog(interval);
-    boolean isOverdue =
-        appliedBytes / MOST_INTERVALS >= interval || appliedBytes >= raft.logLimit.shareOfHeap();
     BooleanSupplier mayCompact =
         () -> !demands.isEmpty() || isOverdue || !raft.catchUp.isAwaited(start);
     if (mayCompact.getAsBoolean()) {
       compact(start, isFull, mayCompact);
     }
+  }
+
+  /**
+   * Under heavy load the log is long again at once, and snapshots would take a quarter of the time. A
+   * key-value store does not wait, because its process keeps the heap small.
+   */
+  private boolean isTooSoon(long interval) {
+    return interval >= LARGE && !raft.isKeyValueStore && raft.host.now().compareTo(restsUntil) < 0;
   }
 
   /** A full log waits neither for a voter's upgrade nor for the pause after an earlier failure. */
@@ -174,6 +185,7 @@ final class Snapshots {
         // Meanwhile the leader's snapshot may have come, or a follower may need the log.
         if (header(pieces).last().index() > last.index() && mayCompact.getAsBoolean()) {
           raft.log.compact(start, pieces);
+          restsUntil = raft.host.now().plus(MIN_GAP);
           raft.readBack.forget();
           raft.catchUp.onCompacted();
           raft.retention.onCompacted();
