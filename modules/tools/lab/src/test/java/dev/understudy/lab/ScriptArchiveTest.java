@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the script {@code lab} makes the class-data archive, and who gets it. */
 @DisabledOnOs(OS.WINDOWS)
@@ -48,20 +50,20 @@ class ScriptArchiveTest extends ScriptOnTrial {
   @DisplayName("Commands get the archive, but not with other jars, another JDK, or when it is off")
   void whoGetsIt() throws Exception {
     javaDoes(SUCCEEDS, "");
-    assertThat(lab("sim").out()).doesNotContain("SharedArchiveFile");
+    assertThat(lab("zoo").out()).doesNotContain("SharedArchiveFile");
     String archive = lab("class-archive").out().strip();
-    assertThat(lab("sim").out()).contains("-XX:SharedArchiveFile=" + archive + " ");
+    assertThat(lab("zoo").out()).contains("-XX:SharedArchiveFile=" + archive + " ");
     assertThat(lab("node").out()).contains("-XX:SharedArchiveFile=" + archive + ".server ");
-    assertThat(run(project.resolve("lab"), on(java, "TIME_STYLE", "long-iso"), "sim")
+    assertThat(run(project.resolve("lab"), on(java, "TIME_STYLE", "long-iso"), "zoo")
             .out())
         .contains(archive);
-    assertThat(lab(java, "sim").out()).as("off").contains("sim").doesNotContain(".jsa");
+    assertThat(lab(java, "zoo").out()).as("off").contains("zoo").doesNotContain(".jsa");
     assertThat(
-            run(project.resolve("lab"), on(java("25.0.2"), "TZ", "UTC"), "sim").out())
-        .contains("sim")
+            run(project.resolve("lab"), on(java("25.0.2"), "TZ", "UTC"), "zoo").out())
+        .contains("zoo")
         .doesNotContain(".jsa");
     Files.setLastModifiedTime(Path.of(archive), FileTime.from(Instant.EPOCH));
-    assertThat(lab("sim").out()).contains("sim").doesNotContain(".jsa");
+    assertThat(lab("zoo").out()).contains("zoo").doesNotContain(".jsa");
   }
 
   @Test
@@ -130,6 +132,18 @@ class ScriptArchiveTest extends ScriptOnTrial {
     Result bench = lab("bench");
     assertThat(bench.err()).contains("waiting for it");
     assertThat(bench.out()).contains("SharedArchiveFile");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sim zombie-leader", "exercises run 01"})
+  @DisplayName("So does a short command that a learner repeats, and the job outlives it")
+  void afterAShortCommand(String line) throws Exception {
+    Program.of("mkfifo", "begun").in(folder).output(Duration.ofMinutes(1));
+    javaDoes("echo >begun; " + SUCCEEDS, "");
+    assertThat(lab(line.split(" ", -1)).out()).contains(line).doesNotContain(".jsa");
+    Program.of("cat", "begun").in(folder).output(Duration.ofMinutes(1));
+    assertThat(lab("bench").out()).contains("SharedArchiveFile");
+    assertThat(folder.resolve("niceness")).hasContent("19");
   }
 
   /** The shell commands of Java as the archive's job, and otherwise. */
