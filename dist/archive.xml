@@ -54,6 +54,7 @@
         <include>benchmarks/sofajraft/**</include>
         <include>notebooks/**</include>
         <include>starter/pom.xml</include>
+        <include>starter/jvm.flags</include>
         <include>starter/README.md</include>
         <include>starter/.gitignore</include>
         <include>starter/src/**</include>

@@ -85,8 +85,8 @@ public final class ThreeInstances implements AutoCloseable {
     }
     ProcessBuilder java = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "@jvm.flags", // in the project's folder
         "-Xmx256m",
-        "-XX:TieredStopAtLevel=1", // starts sooner; leave it out for a long run
         "-Djava.util.logging.SimpleFormatter.format=%5$s%6$s%n",
         "-classpath",
         System.getProperty("java.class.path"),

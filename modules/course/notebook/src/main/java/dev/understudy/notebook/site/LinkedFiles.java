@@ -18,7 +18,7 @@ public final class LinkedFiles {
   private static final String PUBLIC = "(CHANGELOG|CONTRIBUTING|SECURITY)\\.md|LICENSE"
       + "|benchmarks/(README\\.md|results/[\\w-]+\\.json|src/main/[\\w/]+\\.java)"
       + "|docs/histories/[\\w-]+\\.(log|edn|jsonl)"
-      + "|starter/(README\\.md|pom\\.xml|src/[\\w/]+\\.java)"
+      + "|starter/(README\\.md|jvm\\.flags|pom\\.xml|src/[\\w/]+\\.java)"
       + "|modules/[\\w/-]+/(PROMISES\\.md|src/main/[\\w/-]+(\\.java|/allowed\\.txt))"
       + "|modules/[\\w/-]+/src/test/java/dev/understudy/\\w+/\\w+(Example|Chaos|Scenario)Test\\.java"
       + "|modules/instruments/chaos/src/test/java/example/chain/\\w+\\.java"
