@@ -73,7 +73,7 @@ public final class JmhRun {
           "-Dsun.stderr.encoding=UTF-8");
       JavaCommand java = new JavaCommand(Program.javaExecutable(), classPath, flags);
       java.writeArguments(folder.resolve("arguments"));
-      compile(file, folder, java);
+      compile(file, folder, java.with(Program.javaFlags()));
       Path results = folder.resolve("results.json");
       Process jmh = Program.of(java.line(folder.resolve("arguments"), "org.openjdk.jmh.Main"))
           .with("-e", others, "-foe", "true", "-rf", "json", "-rff", results.toString())

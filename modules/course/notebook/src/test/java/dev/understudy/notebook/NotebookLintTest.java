@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +17,7 @@ class NotebookLintTest {
   @DisplayName("A notebook that the runner has written is clean")
   void clean() {
     Path notebook = Notebooks.copy("healthy.ipynb", folder);
-    new NotebookRunner(RunMode.REWRITE, NotebookRunner.DEFAULT_CELL_LIMIT).run(notebook);
+    new NotebookRunner(RunMode.REWRITE, Duration.ofMinutes(5)).run(notebook);
     assertThat(NotebookLint.check(notebook)).isEmpty();
   }
 
@@ -34,7 +35,7 @@ class NotebookLintTest {
         "5",
         "# B\n\n**Predict.** Think about it.\n\n## C",
         "6");
-    new NotebookRunner(RunMode.REWRITE, NotebookRunner.DEFAULT_CELL_LIMIT).run(file);
+    new NotebookRunner(RunMode.REWRITE, Duration.ofMinutes(5)).run(file);
     assertThat(Notebook.read(file).cells())
         .filteredOn(NotebookCell::hidesOutputs)
         .allMatch(cell -> !cell.outputs().isEmpty())

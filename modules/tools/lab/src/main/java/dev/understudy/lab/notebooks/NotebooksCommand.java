@@ -53,7 +53,7 @@ public final class NotebooksCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      defaultValue = "60",
+      defaultValue = "300", // a cell that runs JMH can take a minute on a slow machine
       description = "the time limit for a cell; ${DEFAULT-VALUE} unless given")
   private long timeoutSeconds;
 
