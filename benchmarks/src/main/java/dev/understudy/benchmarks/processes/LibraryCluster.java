@@ -67,7 +67,10 @@ public final class LibraryCluster implements AutoCloseable {
         .with(processes.stream().map(member -> "" + member.pid()).toList())
         .errorsTo(folder.resolve("log"))
         .start());
-    Program.read(processes.getLast(), this::onLine, () -> answers.add(ENDED));
+    Program.read(
+        processes.getLast(),
+        line -> LibraryDriver.answerIn(line).ifPresent(answers::add),
+        () -> answers.add(ENDED));
   }
 
   private Program java(Cache cache, Path file) {
@@ -82,12 +85,6 @@ public final class LibraryCluster implements AutoCloseable {
             })
         .with("-Djava.io.tmpdir=" + folder, "-Dlogging.path=" + folder)
         .with("-cp", library.classPath());
-  }
-
-  private void onLine(String line) {
-    if (line.startsWith(LibraryDriver.ANSWER)) {
-      answers.add(line.substring(LibraryDriver.ANSWER.length()));
-    }
   }
 
   /** Waits for the first acknowledged write, and returns the seconds since the start. */

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -22,7 +23,7 @@ import org.HdrHistogram.Histogram;
  */
 final class LibraryDriver {
   /** Begins each answer, because a library may print lines of its own. */
-  static final String ANSWER = "answer ";
+  private static final String ANSWER = "answer ";
 
   private LibraryDriver() {}
 
@@ -73,6 +74,13 @@ final class LibraryDriver {
     int length = round.micros().encodeIntoCompressedByteBuffer(micros);
     return round.writesPerSecond() + " " + round.processorMicrosPerWrite() + " "
         + Base64.getEncoder().encodeToString(Arrays.copyOf(micros.array(), length));
+  }
+
+  /** Empty for a line that is no answer. */
+  static Optional<String> answerIn(String line) {
+    return Optional.of(line)
+        .filter(it -> it.startsWith(ANSWER))
+        .map(it -> it.substring(ANSWER.length()));
   }
 
   static Round roundIn(String answer) {
