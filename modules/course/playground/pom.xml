@@ -14,7 +14,7 @@
   <description>A live cluster in the browser, to be broken with the mouse</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.for.sweeps}</test.jvm.compiler>
   </properties>
 
   <dependencies>

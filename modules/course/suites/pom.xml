@@ -14,7 +14,7 @@
   <description>The suites that judge the exercises, and our own classes alike</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.for.sweeps}</test.jvm.compiler>
   </properties>
 
   <dependencies>

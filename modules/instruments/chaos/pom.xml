@@ -14,7 +14,7 @@
   <description>Schedules of faults drawn from a seed, run, judged and shrunk</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.optimizing}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.for.sweeps}</test.jvm.compiler>
   </properties>
 
   <dependencies>
