@@ -59,7 +59,7 @@ public final class RaftOptions {
 
   /**
    * Takes a snapshot when the log outgrows this size and the last snapshot; 4 MiB by default. From that
-   * size on, snapshots are 2 s apart, unless the log grows eight times as long.
+   * size on, an application's snapshots are 2 s apart, unless the log grows eight times as long.
    */
   public RaftOptions withSnapshotBytes(long bytes) {
     checkAtLeast(1, bytes, "the size of the log between snapshots");
