@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How to start another JVM, in any folder.
@@ -33,12 +32,6 @@ public record JavaCommand(Path java, String classPath, List<String> flags) {
   public static JavaCommand ofThisJvm() {
     return new JavaCommand(
         Program.javaExecutable(), System.getProperty("java.class.path"), Program.javaFlags());
-  }
-
-  /** The same with further options. */
-  JavaCommand with(List<String> more) {
-    return new JavaCommand(
-        java, classPath, Stream.concat(flags.stream(), more.stream()).toList());
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -73,7 +74,7 @@ public final class JmhRun {
           "-Dsun.stderr.encoding=UTF-8");
       JavaCommand java = new JavaCommand(Program.javaExecutable(), classPath, flags);
       java.writeArguments(folder.resolve("arguments"));
-      compile(file, folder, java.with(Program.javaFlags()));
+      compile(file, folder, flags);
       Path results = folder.resolve("results.json");
       Process jmh = Program.of(java.line(folder.resolve("arguments"), "org.openjdk.jmh.Main"))
           .with("-e", others, "-foe", "true", "-rf", "json", "-rff", results.toString())
@@ -92,9 +93,14 @@ public final class JmhRun {
   }
 
   /** In another JVM: javac takes an interrupt for its own crash, and leaves a report file behind. */
-  private static void compile(Path file, Path folder, JavaCommand java)
+  private static void compile(Path file, Path folder, List<String> flags)
       throws IOException, InterruptedException {
-    Process javac = Program.of(java.line(folder.resolve("arguments"), "com.sun.tools.javac.Main"))
+    JavaCommand java = new JavaCommand(
+        Program.javaExecutable(),
+        System.getProperty("java.class.path"), // as in the class-data archive
+        Stream.concat(flags.stream(), Program.javaFlags().stream()).toList());
+    java.writeArguments(folder.resolve("of-javac"));
+    Process javac = Program.of(java.line(folder.resolve("of-javac"), "com.sun.tools.javac.Main"))
         .with("-d", "" + folder, "-processor", PROCESSOR, "-encoding", "UTF-8", "" + file)
         .start();
     StringBuffer errors = new StringBuffer();
