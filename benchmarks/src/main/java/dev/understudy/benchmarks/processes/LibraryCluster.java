@@ -14,24 +14,19 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Three processes that embed a Raft library, and a fourth with their clients. */
 public final class LibraryCluster implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String ENDED = "ended";
 
-  /** For every library: the flags that our manual gives to an application, and what Aeron needs. */
-  private static final List<String> FLAGS = Stream.concat(
-          Program.serverFlags().stream().filter(flag -> flag.matches("-XX:(Tier\\d|.*Inline).*")),
-          Stream.of(
-              "-Xms256m",
-              "-Xmx1g",
-              "-XX:+UseG1GC",
-              "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-              "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
-              "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"))
-      .toList();
+  /** For every library: the flags of the starter project, and what Aeron needs. */
+  private static final List<String> FLAGS = List.of(
+      "@" + System.getProperty("understudy.starter.flags"),
+      "-Xmx1g",
+      "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+      "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+      "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
   /** What the JVMs do with the AOT caches in a folder: one for the members, one for the clients. */
   public enum Cache {
@@ -71,6 +66,13 @@ public final class LibraryCluster implements AutoCloseable {
         processes.getLast(),
         line -> LibraryDriver.answerIn(line).ifPresent(answers::add),
         () -> answers.add(ENDED));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::endGently)); // after an interruption
+  }
+
+  /** A process that is killed leaves its shared memory behind. */
+  private void endGently() {
+    processes.forEach(Process::destroy);
+    processes.forEach(Program::end);
   }
 
   private Program java(Cache cache, Path file) {

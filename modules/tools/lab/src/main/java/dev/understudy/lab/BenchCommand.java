@@ -310,6 +310,7 @@ final class BenchCommand implements Callable<Integer> {
         .with(isLoad ? Program.serverFlags() : List.of())
         .with(isLoad ? UserOptions.unlessSet("-Xms256m", "-Xmn64m") : new String[0])
         .with("-Djava.io.tmpdir=" + scratch, "-Djmh.ignoreLock=true")
+        .with("-Dunderstudy.starter.flags=" + project.root().resolve("starter/jvm.flags"))
         .with("-Dunderstudy.runs=" + project.privateFolder("bench-runs"))
         .with(hasNode() ? List.of("-Dunderstudy.node=" + classes) : List.of())
         .with("-Dunderstudy.node.has.modes=" + hasModes)
