@@ -77,7 +77,9 @@ class NotebookBrowserTest {
     return (String) browser.evaluate("document.querySelector('main').innerText");
   }
 
+  /** An output shows before its run has ended, and that end is one more change to save. */
   private static void save() throws Exception {
+    browser.until("!document.querySelector('.status').innerText.includes('Running')");
     browser.pressWithControl("s");
     await(".status", "Saved");
   }
