@@ -1,6 +1,7 @@
 package dev.understudy.blueprint;
 
 import dev.understudy.cluster.protocol.NodeAccess;
+import dev.understudy.raft.RaftNode;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -18,9 +19,12 @@ final class PartWarnings {
     this.node = NodeAccess.of(member);
   }
 
-  /** Warns if the election of a new cluster reports no role that a member understands. */
+  /**
+   * Warns if the election of a new cluster reports no role that a member understands. Raft has none to
+   * report until its first term, which a fault can delay for any time.
+   */
   void awaitFirstRole(Class<?> election, Supplier<String> role) {
-    if (member.epoch() == BlueprintBackups.EPOCH) {
+    if (member.epoch() == BlueprintBackups.EPOCH && !RaftNode.class.isAssignableFrom(election)) {
       node.setTimer("first role", FIRST_ROLE, () -> checkRole(election, role.get()));
     }
   }

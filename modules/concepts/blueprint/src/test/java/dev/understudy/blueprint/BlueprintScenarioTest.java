@@ -8,6 +8,7 @@ import dev.understudy.cluster.Cluster;
 import dev.understudy.cluster.Handlers;
 import dev.understudy.cluster.Node;
 import dev.understudy.cluster.fault.Fault;
+import dev.understudy.raft.RaftNode;
 import dev.understudy.replication.Mode;
 import dev.understudy.replication.lesson.LogReplica;
 import java.time.Duration;
@@ -148,6 +149,17 @@ class BlueprintScenarioTest {
       assertThatThrownBy(cluster::awaitLeader).hasMessageContaining("Mute has reported no role");
       assertThat(cluster.trace().text())
           .containsOnlyOnce("Mute has reported no role: call traceRole");
+    }
+  }
+
+  @Test
+  @DisplayName("A Raft election that is cut off from its start is not blamed for its silence")
+  void cutOffRaft() {
+    try (Cluster cluster = Blueprint.of(Mode.QUORUM, () -> new RaftNode(Duration.ofMillis(300)))
+        .start(Cluster.simulated(1), "a", "b", "c")) {
+      cluster.partition("a", "b c");
+      cluster.runFor(Duration.ofSeconds(10));
+      assertThat(cluster.trace().text()).doesNotContain("traceRole");
     }
   }
 
