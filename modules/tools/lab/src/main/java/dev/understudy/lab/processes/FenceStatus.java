@@ -43,7 +43,8 @@ record FenceStatus(ClusterFaults faults, Consumer<String> out) {
       case UNCONFIRMED ->
         "a takeover waits until " + member + " is known to be off. The power switch "
             + target.remark();
-      case FOUND_OFF -> "the power switch has found " + member + " off, and has not started it";
+      case FOUND_OFF ->
+        "at a takeover, the power switch has found " + member + " off, and left it so";
       case RESTARTING -> "the power switch is starting " + member + " again";
       case RESTARTED, NOT_RESTARTED -> "the power switch " + target.remark();
     };
