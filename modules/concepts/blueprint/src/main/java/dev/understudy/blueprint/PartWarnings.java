@@ -19,21 +19,21 @@ final class PartWarnings {
     this.node = NodeAccess.of(member);
   }
 
-  /**
-   * Warns if the election of a new cluster reports no role that a member understands. Raft has none to
-   * report until its first term, which a fault can delay for any time.
-   */
+  /** Warns if the election of a new cluster reports no role that a member understands. */
   void awaitFirstRole(Class<?> election, Supplier<String> role) {
-    if (member.epoch() == BlueprintBackups.EPOCH && !RaftNode.class.isAssignableFrom(election)) {
+    if (member.epoch() == BlueprintBackups.EPOCH) {
       node.setTimer("first role", FIRST_ROLE, () -> checkRole(election, role.get()));
     }
   }
 
-  /** If no member has reported a role, one warning is enough. */
+  /**
+   * If no member has reported a role, one warning is enough. Raft has none to report until its first
+   * term, which a fault can delay for any time.
+   */
   private void checkRole(Class<?> election, String role) {
     boolean isUsual = member.isElected() || role.matches("(?i)follower|.*candidate");
-    if (member.epoch() == BlueprintBackups.EPOCH
-        && (role.isEmpty() ? member.rank() == 0 : !isUsual)) {
+    boolean owesRole = member.rank() == 0 && !RaftNode.class.isAssignableFrom(election);
+    if (member.epoch() == BlueprintBackups.EPOCH && (role.isEmpty() ? owesRole : !isUsual)) {
       warn("its election " + election.getName() + " has reported "
           + (role.isEmpty() ? "no role" : "the role '" + role + "'")
           + ": call traceRole(\"leader\", term) when it wins, and"
